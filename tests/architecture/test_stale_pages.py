@@ -54,7 +54,7 @@ EXPECTED = {
     "result": "correct_talk write_letter",
     "review": "record_review_step",
     "roster": "choose_areas choose_voters correct_term edit_deputy edit_listed_person grant_leave move_mandate "
-    "record_other_term set_office",
+    "record_other_term rename_group set_office",
     "single": "revise_meeting",
     "station": "edit_station station_rules station_stars",
     "succession": "correct_exit_step set_grounds",

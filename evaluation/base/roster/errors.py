@@ -74,6 +74,13 @@ class CodeTaken(Refusal):
     now = _("Choose another code.")
 
 
+class NameInUse(Refusal):
+    code = "roster.name_in_use"
+    what = _("The name “%(name)s” is already in use.")
+    why = _("Lists and imports could not tell the two apart.")
+    now = _("Choose another name, or rename the other one first.")
+
+
 class TermOpen(Refusal):
     code = "roster.term_open"
     what = _("The new term was not started.")

@@ -8,3 +8,6 @@ seats_changed = Signal()
 
 # Sent right after `seats_changed`, with the same `change`, for receivers that read those lists.
 seats_settled = Signal()
+
+# Sent inside the transaction that renames a handling unit, with the `department` and the name that it `was`.
+department_renamed = Signal()

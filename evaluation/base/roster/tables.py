@@ -225,7 +225,7 @@ class DepartmentsTable(Table):
     list_key = "roster.departments"
     title = _("Handling units")
     search = ("name__mentions",)
-    name = Column(_("Handling unit"), order_by="name")
+    name = Column(_("Handling unit"), order_by="name", linkify=("rename_department", [A("pk")]))
     people = Column(_("People"), accessor="people")
 
     def render_people(self, record: Any) -> str:

@@ -199,6 +199,14 @@ DELETE_DEPARTMENT = Transition(
     locks=["congress"],
     back=Correction("roster.add_departments"),
 )
+RENAME_DEPARTMENT = Transition(
+    "roster.rename_department",
+    rows=Department.objects.select_related("congress").all,
+    who=staff(*OFFICE_ROLES),
+    locks=["congress"],
+    back=REPEAT,
+)
+RENAME_GROUP = of_group("roster.rename_group", who=staff(*OFFICE_ROLES), locks=["congress"], back=REPEAT)
 ENROL_VOTERS = of_group("roster.enrol_voters", back=Correction("roster.end_role"))
 MAKE_LINK = of_congress("roster.make_personal_link", back=Correction("roster.revoke_personal_link"))
 REVOKE_LINK = Transition(

@@ -90,6 +90,11 @@ class Concern(Case):
             models.Index(fields=["sender"], condition=~Q(sender=""), name="concern_sender"),
         ]
 
+    @property
+    def who_replies(self) -> str:
+        """Return the present name of the unit that it was passed to, or the outside body's."""
+        return self.department.name if self.department else self.passed_to
+
 
 class StationYear(models.Model):
     """A station's yearly concern totals by outcome, defined and written by `sums`."""

@@ -211,8 +211,8 @@ class ConcernPage:
         yield _("How it was raised"), one.get_channel_display()
         if one.addressed_to:
             yield _("For a particular deputy"), one.addressed_to.deputy.distinct_name
-        if one.passed_to:
-            yield _("Who will reply"), one.passed_to
+        if one.who_replies:
+            yield _("Who will reply"), one.who_replies
         if self.due_on:
             yield _("Due"), self.due_on
         if one.phone and self.reads_phone:
@@ -268,8 +268,8 @@ class SlipPage:
     def facts(self) -> Iterator[tuple[str, object]]:
         one = self.concern
         yield _("Receipt number"), one.number
-        if one.passed_to:
-            yield _("Who will reply"), one.passed_to
+        if one.who_replies:
+            yield _("Who will reply"), one.who_replies
         if self.due_on:
             yield _("Reply by"), self.due_on
         if one.taken_up_as:

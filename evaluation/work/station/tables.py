@@ -46,7 +46,7 @@ class ConcernsTable(Table):
     name = Column(_("Short description"), accessor="title", linkify=("concern", [A("code")]))
     number = NumberColumn(_("Receipt number"), order_by="number")
     station = Column(_("Station"), accessor="station__name", order_by="station__name")
-    with_whom = Column(_("Who will reply"), accessor="passed_to", order_by="passed_to")
+    with_whom = Column(_("Who will reply"), accessor="who_replies", order_by="passed_to")
     made_at = Column(_("Date"), order_by="pk")
     due = Column(_("Due"), accessor="clock_from")
     state = Column(_("Status"), order_by="state")

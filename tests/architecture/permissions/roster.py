@@ -77,7 +77,7 @@ settings           GET    200     404    404    404    404   404     404    404 
 choose_areas       GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 choose_areas       POST   set     404    404    404    404   404     404    404    set   | set    404   set    | in
 set_office         GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
-set_office         POST   set     404    404    404    404   404     404    404    set   | set    404   set    | in
+set_office         POST   422     404    404    404    404   404     404    404    422   | 422    404   422    | in
 users              GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 create_user        GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
 create_user        POST   404     404    404    404    404   404     404    404    422   | 404    404   404    | in
@@ -109,6 +109,10 @@ create_congress    POST   404     404    404    404    404   404     404    404 
 personal_links     GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 departments        GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 departments        POST   422     404    404    404    404   404     404    404    422   | 422    404   422    | in
+rename_department  GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
+rename_department  POST   422     404    404    404    404   404     404    404    422   | 404    404   404    | in
+rename_group       GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
+rename_group       POST   422     404    404    404    404   404     404    404    422   | 404    404   404    | in
 make_personal_links GET   200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 make_personal_links POST  422     404    404    404    404   404     404    404    422   | 422    404   422    | in
 revoke_personal_link POST set     404    404    404    404   404     404    404    set   | 404    404   404    | in
@@ -152,6 +156,8 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "undo_table_import": {"number": saved.pk},
         "discard_table": waiting,
         "choose_voters": {"number": people.first_group.pk},
+        "rename_group": {"number": people.first_group.pk},
+        "rename_department": {"number": people.town.departments.create(name="水利站").pk},
         "resolve_same_person": {
             "listed": "voters",
             "person": people.voter_rep.pk,

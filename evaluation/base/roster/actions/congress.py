@@ -23,7 +23,15 @@ from evaluation.base.roster.accounts.lapsing import (
     restore_roles_of_term,
     restoring_leaders,
 )
-from evaluation.base.roster.errors import CodeTaken, ImportInUse, MandateEndsEarlier, TermBackwards, TermInUse, TermOpen
+from evaluation.base.roster.errors import (
+    CodeTaken,
+    ImportInUse,
+    MandateEndsEarlier,
+    NameInUse,
+    TermBackwards,
+    TermInUse,
+    TermOpen,
+)
 from evaluation.base.roster.lower_offices import listed_as
 from evaluation.base.roster.models import Congress, Deputy, Mandate, Membership, OtherTerm, RosterImport, Term, User
 from evaluation.base.roster.models.deputy import TERM_DETAILS
@@ -75,15 +83,22 @@ def create_congress(
 def set_office(*, congress: Congress, by: Membership, **office: Any) -> Logged[Congress]:
     """Set the office's contact details and the names used on its documents and pages.
 
-    With another `level` the mandates follow, if all of them are of the former one.
+    With another `level` the mandates follow, if all of them are of the former one. Raises NameInUse if another
+    office under the same congress has the new name.
     """
+    renaming: Facts = {}
+    if (new_name := office.get("name", congress.name)) != congress.name:
+        beside = Congress.objects.filter(parent__subordinates=congress, withdrawn_at=None).exclude(pk=congress.pk)
+        if beside.filter(name__matches=new_name).exists():
+            raise NameInUse(name=new_name)
+        renaming = {"former": congress.name, "now": new_name}
     mandates = Mandate.objects.filter(term__congress=congress)
     if office.get("level", congress.level) != congress.level and not mandates.exclude(level=congress.level).exists():
         mandates.update(level=office["level"])
     for name, value in office.items():
         setattr(congress, name, value)
     congress.save(update_fields=list(office))
-    return Logged(congress)
+    return Logged(congress, renaming)
 
 
 @action(OPEN_TERM)

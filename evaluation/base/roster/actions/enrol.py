@@ -9,7 +9,6 @@ from django.db.models import F
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import (
     Congress,
-    Department,
     Deputy,
     DeputyGroup,
     Mandate,
@@ -18,6 +17,7 @@ from evaluation.base.roster.models import (
     VoterRep,
 )
 from evaluation.base.roster.pinyin import pinyin_of
+from evaluation.base.roster.saving.rows import department_named
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import GUARDED_ROLES, GroupRole, Role
 from evaluation.base.roster.transitions import ADD_DEPARTMENTS, ENROL_DEPUTIES, ENROL_VOTERS
@@ -112,7 +112,7 @@ def add_departments(*, congress: Congress, contacts: Sequence[Contact], by: Memb
     """Add departments and create passwordless accounts for their contacts. A known one gets its new number."""
     new = []
     for contact in contacts:
-        department, _made = Department.objects.get_or_create(congress=congress, name=contact.department)
+        department = department_named(congress, contact.department)
         known = department.memberships.filter(user__name__matches=contact.name, ended_at=None).values("user")
         if contact.phone:  # not of somebody with another role, whose notices would go to it
             others = Membership.objects.exclude(role=Role.DEPARTMENT, congress=congress).values("user")

@@ -18,6 +18,7 @@ class OfficeForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
     class Meta:
         model = Congress
         fields = (
+            "name",
             "contact",
             "phone",
             "staff_office",
@@ -28,7 +29,9 @@ class OfficeForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
             "copied_to",
             "fonds_number",
         )
+        labels = {"name": _("Full name")}
         help_texts = {
+            "name": _("For example, “青禾镇人民代表大会”. If you change it, check the names below too."),
             "contact": _("Printed on notices and shown at the bottom of every page."),
             "staff_office": _("Receives drafts and forms, for example “青禾镇人大办公室”."),
             "signed_by": _(

@@ -6,6 +6,7 @@ from typing import Any
 from django.db.models import Count, F, Model, Prefetch, Q, QuerySet
 
 from documents.names import distinguishing_marks
+from documents.spelling import Spellings
 from documents.strokes import stroke_key
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.lists.natural_order import numbered_in_order
@@ -14,6 +15,7 @@ from evaluation.base.roster.comparing.steps import Change, Step
 from evaluation.base.roster.models import (
     Congress,
     Constituency,
+    Department,
     Deputy,
     DeputyGroup,
     ListedPerson,
@@ -71,6 +73,12 @@ def constituencies_by_name(congress: Congress, names: Iterable[str]) -> dict[str
         if name and name not in known:
             known[name] = Constituency.objects.create(congress=congress, name=name)
     return known
+
+
+def department_named(congress: Congress, name: str) -> Department:
+    """Return the unit of this name, however it is spelt. A new one is made."""
+    stored = Spellings(congress.departments.values_list("name", flat=True)).of(name)
+    return congress.departments.get_or_create(name=stored)[0]
 
 
 def write(

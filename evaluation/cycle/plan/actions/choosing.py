@@ -12,6 +12,7 @@ from evaluation.base.core.lists.name_order import as_listed
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Department, Mandate, Membership
 from evaluation.base.roster.pinyin import initials_of, pinyin_of
+from evaluation.base.roster.saving.rows import department_named
 from evaluation.base.roster.seats.holding import runs_on
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.actions.bare_names import LONGEST_POST, TypedName
@@ -19,6 +20,7 @@ from evaluation.cycle.plan.errors import OtherSubjects, ReportsTwice, WrongDeput
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import list_fingerprint, rules_of
 from evaluation.cycle.plan.selection.matching import reporting_elsewhere
+from evaluation.cycle.plan.states import SEALED, SubjectKind
 from evaluation.cycle.plan.subjects import KINDS
 from evaluation.cycle.plan.transitions import CHOOSE, CHOOSE_SUBJECTS
 
@@ -124,7 +126,7 @@ def list_subjects(plan: Plan, names: Sequence[TypedName]) -> list[Assessment]:
         about.post, about.order = post, order
         _name(about, name)
         unit = KINDS[plan.subjects](about).unit_name
-        about.department = Department.objects.get_or_create(congress=plan.congress, name=unit)[0] if unit else None
+        about.department = department_named(plan.congress, unit) if unit else None
         about.save()
         listed.append(about)
     return listed
@@ -139,6 +141,16 @@ def rename_thing(about: Assessment, name: str) -> None:
     about.save(update_fields=["name", "pinyin", "initials"])
 
 
+def follow_renamed_unit(department: Department, was: str, **_signal: object) -> None:
+    """Give the unit its new name in the reviews that are not sealed."""
+    under_way = department.assessments.exclude(plan__state__in=SEALED)
+    under_way.filter(kind=SubjectKind.MATTER, post__matches=was).update(post=department.name)
+    as_subject = under_way.filter(kind=SubjectKind.DEPARTMENT, name__matches=was)
+    for about in as_subject.exclude(plan__assessments__name=department.name):
+        _name(about, department.name)
+        about.save(update_fields=["name", "pinyin", "initials"])
+
+
 def _name(about: Assessment, name: str) -> None:
     about.name, about.pinyin, about.initials = name, pinyin_of(name)[:120], initials_of(name)[:30]
 
@@ -150,9 +162,9 @@ def subject_errors(names: Sequence[TypedName]) -> Iterator[str]:
     for name, post in names:
         if not name.strip():
             yield _("A line has no name before its colon.")
-        elif name in taken:
+        elif comparable(name) in taken:
             yield _("%(name)s is on the list twice.") % {"name": name}
         if max(len(name), len(post)) > min(LONGEST_NAME, LONGEST_POST):
             words = _("“%(name)s…”: a name, and what follows its colon, may each have up to %(most)s characters.")
             yield words % {"name": name[:20], "most": LONGEST_NAME}
-        taken.add(name)
+        taken.add(comparable(name))

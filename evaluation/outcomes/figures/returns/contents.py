@@ -111,6 +111,15 @@ class Contents:
         rows: tuple[NamedResult | UnnamedTotal, ...] = (*self.named, *self.unnamed)
         return tuple(dict.fromkeys(row.scale for row in rows if row.votes))
 
+    def renamed(self, office: str) -> Self:
+        """Return the same under the office's new name. The rows of its lower offices keep theirs."""
+        if office == self.office:
+            return self
+        named = tuple(replace(row, office=office) if row.office == self.office else row for row in self.named)
+        unnamed = tuple(replace(row, office=office) if row.office == self.office else row for row in self.unnamed)
+        parts = tuple(part.renamed(office) for part in self.parts)
+        return replace(self, office=office, named=named, unnamed=unnamed, parts=parts)
+
     def as_json(self) -> dict[str, Any]:
         named = [asdict(row) | {"day": row.day and row.day.isoformat()} for row in self.named]
         levels = tuple({k: v for k, v in asdict(row).items() if k != "known_in_term"} for row in self.levels)

@@ -69,7 +69,8 @@ class OfficeReturn(models.Model):
 
     @cached_property
     def contents(self) -> Contents:
-        return Contents.from_json(self.contents_json)
+        """Return what was reported, under the name that the sender has now."""
+        return Contents.from_json(self.contents_json).renamed(self.sender.name)
 
     @property
     def accepted(self) -> list[str]:

@@ -42,7 +42,7 @@ def concerns(request: MemberRequest) -> HttpResponse:
     elif everything and not searched:
         found = found.filter(made_on__gte=timezone.localdate() - A_MONTH)
     found = found if everything else found.filter(state__in=WAITING).order_by("clock_from", "pk")
-    table = ConcernsTable(found.defer("text"), by)
+    table = ConcernsTable(found.select_related("department").defer("text"), by)
     return render_list(request, table, "station/concerns.html", {"everything": everything, "code": code})
 
 

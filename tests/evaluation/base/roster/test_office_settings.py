@@ -14,6 +14,7 @@ from tests.factories import make_plan
 from tests.people import People
 
 OFFICE = {
+    "name": "青禾镇人大",
     "contact": "何清",
     "phone": "0571-0000 0000",
     "staff_office": "青禾镇人大办公室",

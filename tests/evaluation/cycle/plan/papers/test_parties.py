@@ -176,7 +176,7 @@ def test_a_county_level_city_puts_its_level_right(people, clerk):
     Congress.objects.filter(pk=people.town.pk).update(name="江源市人民代表大会", level="city")
     Mandate.objects.update(level="city")
     assert "县（县级市）" in clerk.get(reverse("set_office")).text
-    assert clerk.post(reverse("set_office"), {"level": "county"}).status_code == 302
+    assert clerk.post(reverse("set_office"), {"name": "江源市人民代表大会", "level": "county"}).status_code == 302
     people.town.refresh_from_db()
     people.deputy_mandate.refresh_from_db()
     assert (people.town.level, people.deputy_mandate.level) == ("county", "county")

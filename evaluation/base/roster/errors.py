@@ -124,6 +124,14 @@ class MandateEndsEarlier(Refusal):
     now = _("Check the date, or restore that mandate first.")
 
 
+class SeatBackwards(Refusal):
+    code = "roster.seat_backwards"
+    status = 422
+    what = _("These dates were not saved.")
+    why = _("The mandate of %(name)s would end on %(last)s, before it begins on %(first)s.")
+    now = _("Check the date. If the first day in office is wrong, correct it in the deputy's details.")
+
+
 class TermBackwards(Refusal):
     code = "roster.invalid"
     status = 422

@@ -87,4 +87,5 @@ class GroupRole(TextChoices):
     MEMBER = "member", _("Member")
 
 
+LEFT_EARLY = "届内离任"  # the `end_reason` of a seat whose end was entered without a reason
 LEFT_THAT_YEAR = "已离任，具体日期不详"  # as a mandate's `end_reason`: of `ended_on`, only the year is known

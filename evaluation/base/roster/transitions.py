@@ -6,6 +6,7 @@ from typing import Any, cast
 from django.db.models import Exists, Model, OuterRef, Q
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.transitions import Condition, Transition
 from evaluation.base.core.undoing.way_back import REDO, REPEAT, Correction, Ground, Irreversible, Undo
 from evaluation.base.roster.errors import (
@@ -36,7 +37,7 @@ from evaluation.base.roster.models import (
     User,
 )
 from evaluation.base.roster.relations import administrator_of_user, ender, home_of_user, office_or_leader, staff
-from evaluation.base.roster.seats.holding import in_open_term, running
+from evaluation.base.roster.seats.holding import in_open_term, running, with_correctable_end
 from evaluation.base.roster.states import HANDED_OVER, OFFICE_ROLES, Role
 
 
@@ -68,6 +69,13 @@ class OfEnded(Transition[Mandate]):
             Condition(~running(), NotEnded),
             *self.preconditions(),
         ]
+
+
+class OfCorrectableEnd(Transition[Mandate]):
+    """For a seat that ends before it begins, or whose term is closed. `needs` cannot say so, as the day moves on."""
+
+    def conditions(self, by: Membership) -> list[Condition]:
+        return [*super().conditions(by), Condition(with_correctable_end(), ChangedMeanwhile)]
 
 
 def mandates() -> Any:
@@ -160,6 +168,12 @@ EDIT_DEPUTY = Transition(
 GRANT_LEAVE = of_running("roster.grant_leave", who=office_or_leader(congress="deputy__congress"), back=REPEAT)
 MOVE_MANDATE = of_running("roster.move_mandate", back=REPEAT)
 CORRECT_FIRST_DAY = of_mandate("roster.correct_first_day", back=REPEAT)
+CORRECT_DAYS_IN_OFFICE = OfCorrectableEnd(
+    "roster.correct_days_in_office",
+    rows=mandates,
+    who=staff(*OFFICE_ROLES, congress="deputy__congress"),
+    back=REPEAT,
+)
 END_MANDATE = of_running("roster.end_mandate", back=Undo("roster.resume_mandate"))
 RESUME_MANDATE = OfEnded(
     "roster.resume_mandate",

@@ -1,10 +1,12 @@
 """Forms for exit cases, by-elections and the change of term."""
 
 from collections.abc import Sequence
+from datetime import date
 from typing import Any
 
 from django import forms
 from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.functional import Promise
 from django.utils.html import format_html
 from django.utils.translation import gettext
@@ -18,6 +20,7 @@ from evaluation.base.core.wording import join_words
 from evaluation.base.roster.forms.deputies import clean_name
 from evaluation.base.roster.forms.office import EndsTermForm
 from evaluation.base.roster.models import Deputy, Mandate, Membership, Term
+from evaluation.base.roster.seats.holding import start_of
 from evaluation.base.table_reader.cells import LONGEST_NAME
 from evaluation.outcomes.succession.actions.exits import LONGEST, REQUIRED
 from evaluation.outcomes.succession.grounds import Grounds
@@ -126,7 +129,10 @@ class CorrectStepForm(StepForm):
 
 
 class ByElectionForm(forms.Form):
-    """If the name is on the roster, the form comes back and asks who is meant."""
+    """If the name is on the roster, the form comes back and asks who is meant.
+
+    If that deputy holds a seat already, it also asks before their first day in office is moved.
+    """
 
     name = forms.CharField(label=_("Name of the successor"), max_length=60)
     elected_on = DayField(
@@ -135,8 +141,9 @@ class ByElectionForm(forms.Form):
         help_text=_("Record it once the credentials committee has examined the election (Election Law, article 57)."),
     )
 
-    def __init__(self, *args: Any, by: Membership) -> None:
+    def __init__(self, *args: Any, by: Membership, vacancy: Mandate) -> None:
         super().__init__(*args)
+        self.vacancy = vacancy
         typed = printable(self.data.get("name", "")[:LONGEST_NAME])
         namesakes = Deputy.objects.filter(congress=by.congress_id, name__matches=typed)
         self.known = {str(deputy.pk): deputy for deputy in namesakes}
@@ -154,7 +161,25 @@ class ByElectionForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         person = self.cleaned_data.pop("person", "")
-        return self.cleaned_data | {"deputy": self.known.get(person), "namesake": person == ANOTHER}
+        deputy, elected_on = self.known.get(person), self.cleaned_data.get("elected_on")
+        if deputy and elected_on:
+            self._ask_before_moving(deputy, elected_on)
+        return self.cleaned_data | {"deputy": deputy, "namesake": person == ANOTHER}
+
+    def _ask_before_moving(self, deputy: Deputy, elected_on: date) -> None:
+        """The answer holds for this deputy and this day alone."""
+        seats = deputy.mandates.filter(term=self.vacancy.term_id, level=self.vacancy.level, ended_on=None)
+        seat = seats.select_related("term").first()
+        answer = f"moves_{deputy.pk}_{elected_on:%Y%m%d}"
+        if seat is None or start_of(seat) == elected_on or self.data.get(answer):
+            return
+        days = {"name": deputy.distinct_name, "former": date_format(start_of(seat)), "day": date_format(elected_on)}
+        self.fields[answer] = forms.BooleanField(label=_("Move the first day in office to %(day)s") % days)
+        words = _(
+            "%(name)s has been in office since %(former)s. This by-election moves that day to %(day)s, and "
+            "anything earlier no longer counts for this term."
+        )
+        self.add_error(answer, words % days)
 
 
 class ChangeTermForm(EndsTermForm):

@@ -38,7 +38,7 @@ from evaluation.base.roster.models.deputy import TERM_DETAILS
 from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.saving.undoing import revert
 from evaluation.base.roster.seats.changes import changing_seats
-from evaluation.base.roster.seats.holding import KEPT, TERM_ENDED
+from evaluation.base.roster.seats.holding import BACKWARDS, KEPT, TERM_ENDED
 from evaluation.base.roster.seats.levels import OWN_LEVEL
 from evaluation.base.roster.seats.terms import term_before
 from evaluation.base.roster.states import Level
@@ -136,7 +136,7 @@ def correct_term(*, term: Term, started_on: date, by: Membership) -> Logged[Term
     former, previous = term.started_on, term_before(term)
     if term.ended_on and started_on >= term.ended_on:
         raise TermBackwards
-    if ended := term.mandates.filter(ended_on__lt=started_on).select_related("deputy").first():
+    if ended := term.mandates.filter(ended_on__lt=started_on).exclude(BACKWARDS).select_related("deputy").first():
         raise MandateEndsEarlier(name=ended.deputy.distinct_name, day=date_format(ended.ended_on or started_on))
     with changing_seats(term.congress_id, checking=True):
         term.started_on = started_on
@@ -256,7 +256,7 @@ def _end_on_the_eve(previous: Term, term: Term) -> int:
         return 0
     if eve <= previous.started_on:
         raise TermBackwards
-    last = previous.mandates.aggregate(day=Max("started_on"))["day"]
+    last = previous.mandates.exclude(BACKWARDS).aggregate(day=Max("started_on"))["day"]
     if last and eve < last:
         first, event = last + timedelta(days=1), gettext("A mandate of the old term began the day before that.")
         raise DayTooEarly(day=date_format(term.started_on), first=date_format(first), event=event)

@@ -2,9 +2,9 @@
 
 from collections.abc import Mapping
 from datetime import date
+from typing import Any
 
 from django.db.models import F
-from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext
 
@@ -13,20 +13,21 @@ from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.recording import check_event_day
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.accounts.lapsing import end_lapsed_roles, following_leaders, restore_roles
-from evaluation.base.roster.errors import HasThatMandate, MandateEndsEarlier, NameOnRoster, NoSuchDeputy, TermBackwards
+from evaluation.base.roster.errors import HasThatMandate, MandateEndsEarlier, NameOnRoster, NoSuchDeputy, SeatBackwards
 from evaluation.base.roster.models import Congress, Constituency, Deputy, DeputyGroup, Mandate, Membership, Term
 from evaluation.base.roster.models.deputy import EDITABLE
 from evaluation.base.roster.pinyin import initials_of, pinyin_of
 from evaluation.base.roster.queries.people import running_term
 from evaluation.base.roster.saving.rows import mark_namesakes, record_correction
 from evaluation.base.roster.seats.changes import changing_seats
-from evaluation.base.roster.seats.holding import end_of, start_of
+from evaluation.base.roster.seats.holding import TERM_ENDED, end_of, is_backwards, start_of
 from evaluation.base.roster.seats.own_terms import OwnTerms
-from evaluation.base.roster.seats.terms import term_on
+from evaluation.base.roster.seats.terms import term_of_election
 from evaluation.base.roster.standing_aside import stays_aside
-from evaluation.base.roster.states import GroupRole, Level
+from evaluation.base.roster.states import LEFT_EARLY, GroupRole, Level
 from evaluation.base.roster.transitions import (
     ADD_DEPUTY,
+    CORRECT_DAYS_IN_OFFICE,
     CORRECT_FIRST_DAY,
     EDIT_DEPUTY,
     END_MANDATE,
@@ -49,7 +50,7 @@ def add_deputy(
     constituency: Constituency | None = None,
     group: DeputyGroup | None = None,
 ) -> Logged[Mandate]:
-    """Enter one deputy (a by-election) with a mandate in the newest term that had begun by then. Raises NoTerm.
+    """Enter one deputy, with a mandate in the term for which they were elected on that day. Raises NoTerm.
 
     Raises NameOnRoster for a name that is there, unless somebody said that this is a `namesake`, or the
     `same_person` with a further mandate. Raises NoSuchDeputy, HasThatMandate.
@@ -57,15 +58,13 @@ def add_deputy(
     known = Deputy.objects.filter(congress=congress, name__matches=name).first()
     if known and not namesake and not same_person:
         raise NameOnRoster(name=name)
-    term = running_term(congress)
-    if started_on and started_on < term.started_on and term.started_on > timezone.localdate():
-        term = term_on(congress.pk, started_on) or term  # the next term was entered ahead
+    term = _term_for(congress, started_on)
     if same_person:
         deputy = _known_without(term, name, level)
     else:
         name = known.name if known else name  # namesakes are spelt alike, so that they get their marks
         deputy = Deputy.objects.create(congress=congress, name=name, pinyin=pinyin_of(name), initials=initials_of(name))
-    ending = {"ended_on": term.ended_on, "end_reason": gettext("The term ended.")} if term.ended_on else {}
+    ending = _ending(term)
     with changing_seats(congress.pk):
         first = started_on or OwnTerms(congress).first_day_of_new_seats(term, level)
         mandate = Mandate.objects.create(
@@ -73,6 +72,21 @@ def add_deputy(
         )
     mark_namesakes(congress)
     return Logged(mandate, {"level": level}, deputy)
+
+
+def _term_for(congress: Congress, elected_on: date | None) -> Term:
+    """Return the term of an election on that day, or else the running one. Raises NoTerm."""
+    term = term_of_election(congress.pk, elected_on) if elected_on else None
+    if term is None or elected_on is None or (term.ended_on or date.max) < elected_on:
+        return running_term(congress)
+    return term
+
+
+def _ending(term: Term, ended_on: date | None = None, reason: str = "") -> dict[str, Any]:
+    """Return `ended_on` and `end_reason` of a seat in this term. It ends with the term at the latest."""
+    if ended_on and ended_on < (term.ended_on or date.max):
+        return {"ended_on": ended_on, "end_reason": reason}
+    return {"ended_on": term.ended_on, "end_reason": gettext("The term ended.") if term.ended_on else ""}
 
 
 def _known_without(term: Term, name: str, level: Level) -> Deputy:
@@ -161,6 +175,33 @@ def correct_first_day(*, mandate: Mandate, started_on: date, by: Membership) -> 
     return Logged(mandate, {"former": former.isoformat(), "now": started_on.isoformat()})
 
 
+@action(CORRECT_DAYS_IN_OFFICE)
+def correct_days_in_office(
+    *, mandate: Mandate, started_on: date, ended_on: date | None, by: Membership, reason: str = ""
+) -> Logged[Mandate]:
+    """Correct both days of a seat `with_correctable_end`. Without `ended_on` it lasts as long as its term.
+
+    A seat that ended before it began moves to the term of its election.
+    Raises DayInFuture, NoTerm, HasThatMandate, SeatBackwards.
+    """
+    deputy, term = mandate.deputy, mandate.term
+    check_event_day(started_on)
+    if is_backwards(mandate):
+        term = _term_for(deputy.congress, started_on)
+        reason = reason or ("" if mandate.end_reason in TERM_ENDED else mandate.end_reason)
+    if term.mandates.filter(deputy=deputy, level=mandate.level).exclude(pk=mandate.pk).exists():
+        raise HasThatMandate(name=deputy.distinct_name)
+    first = max(started_on, term.started_on)
+    if ended_on and ended_on < first:
+        raise SeatBackwards(name=deputy.distinct_name, first=date_format(first), last=date_format(ended_on))
+    ending = _ending(term, ended_on, reason or LEFT_EARLY)
+    with changing_seats(deputy.congress_id):
+        Mandate.objects.filter(pk=mandate.pk).update(term=term, started_on=first, **ending)
+    mandate.refresh_from_db()
+    mark_namesakes(deputy.congress)
+    return Logged(mandate, {"number": term.number, "now": first.isoformat()})
+
+
 @action(RESUME_MANDATE)
 def resume_mandate(*, mandate: Mandate, by: Membership) -> Logged[Mandate]:
     """Resume a mandate that was ended by mistake. The audit log keeps both events."""
@@ -174,9 +215,7 @@ def resume_mandate(*, mandate: Mandate, by: Membership) -> Logged[Mandate]:
 
 @action(END_MANDATE)
 def end_mandate(*, mandate: Mandate, ended_on: date, reason: str, by: Membership) -> Logged[Mandate]:
-    """A mandate ends before the term does (resignation, death, recall …). Raises TermBackwards."""
-    if ended_on < (mandate.started_on or mandate.term.started_on):
-        raise TermBackwards
+    """A mandate ends before the term does (resignation, death, recall …). Raises SeatBackwards."""
     mandate.ended_on = ended_on
     mandate.end_reason = reason
     with changing_seats(mandate.term.congress_id):

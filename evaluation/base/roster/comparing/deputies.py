@@ -100,6 +100,9 @@ def _impossible_start(step: Step[DeputyRow, Deputy], term: Term) -> Iterable[Fin
     if day != term.started_on and (event_day_error(day) or end < day.isoformat()):
         about: dict[str, str | int] = {"name": row.name, "day": row.started_on, "field": "started_on"}
         yield Finding(Severity.ERROR, "start_impossible", row.row, facts=about)
+    elif step.new_mandate and end < day.isoformat():
+        about = {"name": row.name, "day": row.ended_on, "field": "ended_on"}
+        yield Finding(Severity.ERROR, "end_impossible", row.row, facts=about)
 
 
 def _left_early(congress: Congress, term: Term) -> dict[int, date]:

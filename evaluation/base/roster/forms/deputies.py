@@ -1,4 +1,5 @@
 from collections.abc import Sequence
+from datetime import date
 from typing import Any
 
 from django import forms
@@ -8,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.fields import DayField, ReasonField
 from evaluation.base.roster.models import Congress, Constituency, Deputy, DeputyGroup, Mandate
 from evaluation.base.roster.models.deputy import EDITABLE
-from evaluation.base.roster.seats.holding import start_of
+from evaluation.base.roster.seats.holding import TERM_ENDED, is_backwards, start_of
 from evaluation.base.roster.states import EXPLAINED_LEVELS, GroupRole, Level
 from evaluation.base.table_reader.cells import read_month, read_name
 
@@ -23,7 +24,10 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
         fields = [*EDITABLE, "lock_version"]
 
     def __init__(self, *args: Any, mandates: Sequence[Mandate] = (), **kwargs: Any) -> None:
-        """`mandates` each get a field for their first day; that of the first is `started_on`."""
+        """`mandates` each get a field for their first day; that of the first is `started_on`.
+
+        One that is annotated `is_end_correctable` also gets a field for its end.
+        """
         super().__init__(*args, **kwargs)
         self.mandates = {f"started_on_{row.pk}" if place else "started_on": row for place, row in enumerate(mandates)}
         for name, mandate in self.mandates.items():
@@ -34,13 +38,30 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
                 help_text=_("After a by-election, the day of the election. Absences before it do not count."),
                 required=False,
             )
+            if is_backwards(mandate):
+                self.fields[name].initial = mandate.started_on or start_of(mandate)
+                self.fields[name].help_text = _(
+                    "This mandate ends before it begins. Saving moves it to the term of these dates."
+                )
+            if getattr(mandate, "is_end_correctable", False):
+                self.fields[f"{name}_end"] = DayField(
+                    label=_("End of the mandate (%(level)s, term %(number)s)") % about,
+                    initial=_own_end(mandate),
+                    help_text=_("Only for somebody who left before the term ended."),
+                    required=False,
+                )
 
     def clean(self) -> dict[str, Any]:
-        """`first_days`: mandate → its corrected first day."""
+        """`first_days`: mandate → its corrected first day. `spans`: mandate → its first day and its corrected end."""
         data = super().clean() or {}
-        typed = {mandate: data.pop(name, None) for name, mandate in self.mandates.items()}
-        days = {mandate: day for mandate, day in typed.items() if day and day != start_of(mandate)}
-        return data | {"first_days": days} if days else data
+        for name, mandate in self.mandates.items():
+            first = data.pop(name, None) or start_of(mandate)
+            end = data.pop(f"{name}_end", _own_end(mandate))
+            if end != _own_end(mandate) or is_backwards(mandate):
+                data.setdefault("spans", {})[mandate] = first, end
+            elif first != start_of(mandate):
+                data.setdefault("first_days", {})[mandate] = first
+        return data
 
     def clean_name(self) -> str:
         return clean_name(self.cleaned_data["name"])
@@ -49,10 +70,15 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
         return clean_month(self.cleaned_data["birth_month"])
 
 
+def _own_end(mandate: Mandate) -> date | None:
+    """Return the end of a seat that did not simply end with its term."""
+    return None if mandate.end_reason in TERM_ENDED else mandate.ended_on
+
+
 class AddDeputyForm(forms.Form):
     name = forms.CharField(label=_("Name"), max_length=60)
     level = forms.TypedChoiceField(label=_("Level"), choices=EXPLAINED_LEVELS, coerce=Level)
-    started_on = DayField(label=_("Elected on"))
+    started_on = DayField(label=_("Elected on"), help_text=_("The deputy is added to the term of this election."))
     group = forms.ModelChoiceField(DeputyGroup.objects.none(), label=_("Group"), required=False)
     constituency = forms.ModelChoiceField(Constituency.objects.none(), label=_("Constituency"), required=False)
     namesake = forms.BooleanField(

@@ -6,7 +6,10 @@ from dataclasses import dataclass
 from datetime import date
 
 from django.utils import timezone
+from django.utils.formats import date_format
 
+from evaluation.base.roster.errors import SeatBackwards
+from evaluation.base.roster.models import Deputy
 from evaluation.base.roster.seats.holding import NO_TENURE, Seat, Tenure, seats_of
 from evaluation.base.roster.signals import seats_changed, seats_settled
 
@@ -56,6 +59,7 @@ def changing_seats(congress_id: int, *, leaving: Collection[int] = (), checking:
     """Around a change of days. `leaving`: mandates that will be deleted afterwards, so nothing should stay on them.
 
     `checking`: report every mandate, so that lists which were wrong already are put right too.
+    Raises SeatBackwards if the change makes a seat end before it begins.
     """
     before = seats_of(congress_id)
     yield
@@ -64,6 +68,10 @@ def changing_seats(congress_id: int, *, leaving: Collection[int] = (), checking:
     seats = {pk: seat for pk, seat in after.items() if pk not in gone}
     every = {pk: Move(*(side[pk].tenure if pk in side else NO_TENURE for side in (before, seats))) for pk in after}
     moves = {pk: move for pk, move in every.items() if checking or move.before != move.after}
+    for pk, move in moves.items():
+        if move.after.is_backwards and not move.before.is_backwards:
+            name = Deputy.objects.get(pk=after[pk].deputy_id).distinct_name
+            raise SeatBackwards(name=name, first=date_format(move.after.first), last=date_format(move.after.end))
     if moves:
         change = SeatChange(congress_id, moves, seats, {after[pk].deputy_id for pk in moves})
         seats_changed.send(SeatChange, change=change)

@@ -9,14 +9,20 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import cache
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from evaluation.base.roster.models import Mandate, Term
+from evaluation.base.roster.states import LEFT_EARLY, LEFT_THAT_YEAR
 
 # The `end_reason` that closing a term writes, in either language. KEPT: of another level, whose own term goes on.
 KEPT = ("Continued on the next term's roster.", "继续任职，转入下一届名册。")
 TERM_ENDED = ("The term ended.", "届满。", *KEPT)
+
+# Selects the seats whose end lies before their start. None can be entered, but an office may have stored some.
+BACKWARDS = (
+    Q(ended_on__lt=F("started_on")) | Q(ended_on__lt=F("term__started_on")) | Q(term__ended_on__lt=F("started_on"))
+)
 
 
 @cache  # the query, never its answer
@@ -113,6 +119,15 @@ def in_open_term() -> Q:
     return Q(term__ended_on=None) | Q(term__in=_followed(), term__ended_on__gte=timezone.localdate())
 
 
+def with_correctable_end() -> Q:
+    """Selects the seats whose end is corrected in the deputy's details, because they cannot be ended or restored.
+
+    These are the `BACKWARDS` ones, and those of a closed term whose end no step of a case or of the roster has set.
+    """
+    reasons = {*TERM_ENDED, LEFT_EARLY, LEFT_THAT_YEAR} - {*KEPT}
+    return BACKWARDS | (~in_open_term() & Q(end_reason__in=sorted(reasons)))
+
+
 def start_of(mandate: Mandate) -> date:
     """The first day with the seat."""
     return max(mandate.started_on or date.min, mandate.term.started_on)
@@ -123,6 +138,11 @@ def end_of(mandate: Mandate) -> date | None:
     return min(filter(None, [mandate.ended_on, mandate.term.ended_on]), default=None)
 
 
+def is_backwards(mandate: Mandate) -> bool:
+    """`BACKWARDS` for one mandate."""
+    return (end_of(mandate) or date.max) < start_of(mandate)
+
+
 @dataclass(frozen=True, slots=True)
 class Tenure:
     """The days of one mandate, for work on a whole roster. `end` is `end_of`; `until` is the first day without it."""
@@ -130,6 +150,10 @@ class Tenure:
     first: date
     end: date
     until: date
+
+    @property
+    def is_backwards(self) -> bool:
+        return self != NO_TENURE and self.end < self.first
 
     def covers(self, day: date) -> bool:
         """As `holds_seat`."""

@@ -11,6 +11,8 @@ from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.roster.models import Term
 from evaluation.base.roster.seats.holding import seated
 
+_ELECTED_AHEAD = timedelta(days=183)  # a general election is held up to half a year before the term's first session
+
 
 @once_per_page
 def terms_of(congress_id: int) -> list[Term]:
@@ -51,6 +53,16 @@ def term_on(congress_id: int, day: date) -> Term | None:
     """The term of that day. Before the first term it is the first, and after a closed one the last."""
     terms = sorted(terms_of(congress_id), key=lambda term: term.number)
     return next((term for term in reversed(terms) if term.started_on <= day), next(iter(terms), None))
+
+
+def term_of_election(congress_id: int, day: date) -> Term | None:
+    """Return the term for which somebody was elected on this day.
+
+    It is the term that began on that day, or since then within half a year. Otherwise it is the term of that day.
+    """
+    if (term := term_on(congress_id, day)) and term.started_on == day:
+        return term
+    return term_on(congress_id, max(day, min(day + _ELECTED_AHEAD, timezone.localdate())))
 
 
 def counting_day(term: Term, year: int | None = None) -> date:

@@ -37,6 +37,7 @@ from evaluation.base.roster.queries.visible import (
 )
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.seats.holding import (
+    BACKWARDS,
     TERM_ENDED,
     has_ended,
     in_open_term,
@@ -44,6 +45,7 @@ from evaluation.base.roster.seats.holding import (
     not_ended,
     running,
     runs_on,
+    with_correctable_end,
 )
 from evaluation.base.roster.seats.levels import OWN_LEVEL_FIRST
 from evaluation.base.roster.seats.own_terms import OwnTerms, is_own_level
@@ -99,6 +101,7 @@ def deputies(request: MemberRequest) -> HttpResponse:
         "group": group,
         "may_change": transitions.IMPORT.role_may(by),
         "sees_all": by.role in SEES_WHOLE_CONGRESS,
+        "backwards": Mandate.objects.filter(BACKWARDS, term__congress=by.congress_id).select_related("deputy", "term"),
     }
     return render_list(request, table, "roster/deputies.html", facts, excel=transitions.IMPORT.role_may(by))
 
@@ -141,15 +144,23 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
 @only_who_may(transitions.EDIT_DEPUTY)
 def edit_deputy(request: MemberRequest, number: int) -> HttpResponse:
     person = _person(request, number)
-    mandates = list(person.mandates.select_related("term").order_by("-term__number", "pk"))
+    seats = person.mandates.select_related("term").annotate(is_end_correctable=with_correctable_end())
+    mandates = list(seats.order_by("-term__number", "pk"))
 
     @atomic_action
     def save(
-        *, by: Membership, lock_version: int, first_days: dict[Mandate, date] | None = None, **details: str
+        *,
+        by: Membership,
+        lock_version: int,
+        first_days: dict[Mandate, date] | None = None,
+        spans: dict[Mandate, tuple[date, date | None]] | None = None,
+        **details: str,
     ) -> None:
         mandates_actions.edit_deputy(deputy=person, lock_version=lock_version, facts=details, by=by)
         for mandate, day in (first_days or {}).items():
             mandates_actions.correct_first_day(mandate=mandate, started_on=day, by=by)
+        for mandate, (first, end) in (spans or {}).items():
+            mandates_actions.correct_days_in_office(mandate=mandate, started_on=first, ended_on=end, by=by)
 
     return answer(
         request,
@@ -170,7 +181,8 @@ def add_deputy(request: MemberRequest) -> HttpResponse:
         return redirect(reverse("open_term", query={"for": "deputy"}))
 
     def added(mandate: Mandate) -> HttpResponse:
-        messages.success(request, _("%(name)s added to the roster.") % {"name": mandate.deputy.name})
+        words = _("%(name)s added to the roster of term %(number)s.")
+        messages.success(request, words % {"name": mandate.deputy.name, "number": mandate.term.in_words})
         return redirect("edit_deputy", number=mandate.deputy_id)
 
     form = AddDeputyForm(posted(request), initial={"level": deputies_level(congress)}, congress=congress)

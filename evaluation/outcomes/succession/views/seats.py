@@ -143,7 +143,7 @@ def record_by_election(request: MemberRequest, number: int) -> HttpResponse:
     return answer(
         request,
         partial(seats.record_by_election, mandate=mandate),
-        ByElectionForm(posted(request), by=by),
+        ByElectionForm(posted(request), by=by, vacancy=mandate),
         template="succession/record_by_election.html",
         facts={"mandate": mandate},
         message=_("By-election recorded. Add the deputy's details on their page, and go through the steps below."),

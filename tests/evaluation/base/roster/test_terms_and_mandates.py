@@ -21,6 +21,7 @@ from evaluation.base.roster.errors import (
     NameOnRoster,
     NotAllowed,
     NotEnded,
+    SeatBackwards,
     TermBackwards,
     TermClosed,
     TermOpen,
@@ -95,7 +96,7 @@ def test_a_term_is_closed_once_and_after_it_began(people: People) -> None:
 
 
 def test_a_mandate_ends_once(people: People) -> None:
-    with pytest.raises(TermBackwards):
+    with pytest.raises(SeatBackwards):
         end_mandate(mandate=people.deputy_mandate, ended_on=date(2020, 1, 1), reason="", by=people.insider)
     end_mandate(mandate=people.deputy_mandate, ended_on=date(2026, 6, 1), reason="辞职", by=people.insider)
     with pytest.raises(MandateEnded):
@@ -206,7 +207,7 @@ def test_a_mandate_ended_by_mistake_runs_again(people: People) -> None:
 def test_a_mandate_may_end_on_its_first_day_and_a_term_on_its_second(people, after):
     mandate = people.deputy_mandate
     day = (mandate.started_on or people.term.started_on) + timedelta(after)
-    with pytest.raises(TermBackwards) if after < 0 else nullcontext():
+    with pytest.raises(SeatBackwards) if after < 0 else nullcontext():
         assert end_mandate(mandate=mandate, ended_on=day, reason="辞职", by=people.insider).ended_on == day
     day = people.term.started_on + timedelta(after)
     with pytest.raises(TermBackwards) if after < 1 else nullcontext():

@@ -1,4 +1,6 @@
-"""What the usual grades mean, for readers of English. A plan's grades are its own words and stay Chinese."""
+"""What the usual grades mean in English, and how they rank. A plan's grades are its own words and stay Chinese."""
+
+from collections.abc import Collection
 
 from django.utils.translation import get_language
 
@@ -26,6 +28,32 @@ MEANINGS = {
     "反对": "against",
     "未选": "not chosen",
 }
+# The usual words of each kind of scale, the best first.
+RANKINGS = (
+    ("非常满意", "很满意", "满意", "比较满意", "较满意", "基本满意", "一般", "不太满意", "不满意"),
+    ("优秀", "良好", "称职", "基本称职", "不称职"),
+    ("优秀", "良好", "合格", "基本合格", "不合格"),
+    ("通过", "基本通过", "未通过", "不通过"),
+    ("优秀", "优", "很好", "好", "良好", "良", "较好", "中", "一般", "较差", "差"),
+)
+
+
+def ranking_of(grades: Collection[str]) -> tuple[str, ...]:
+    """Return the first of `RANKINGS` that has all these grades, or nothing."""
+    return next((ranking for ranking in RANKINGS if {*grades} <= {*ranking}), ())
+
+
+def scale_of(grades: Collection[str]) -> list[str]:
+    """Return a file's grades, the best first. Other words than the usual ones stay in their order.
+
+    A file may have no column for a failing grade that nobody gave, such as 不满意: that grade is added.
+    """
+    ranking = ranking_of(grades)
+    if not ranking:
+        return list(grades)
+    scale = [grade for grade in ranking if grade in grades]
+    failing = [grade for grade in ranking if grade.startswith(("不", "未"))]
+    return scale if set(failing) & set(scale) else [*scale, *failing[-1:]]
 
 
 def glossed(grade: str) -> str:

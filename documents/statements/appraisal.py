@@ -24,6 +24,12 @@ def without_result(source: str, *, averaged: int, by_the_rest: int, as_zero: int
     return average + zero + (f"{by_the_rest}名代表当年没有{source}结果，按其余项目计算得分。" if by_the_rest else "")
 
 
+def graded_without_votes(source: str, count: int, *, averaged: bool) -> str:
+    """How those were scored whose result from `source` is on record as a grade alone."""
+    way = "该项按其他代表的平均分计" if averaged else "按其余项目计算得分"
+    return f"{count}名代表的{source}结果只有等次、没有票数，{way}。" if count else ""
+
+
 def commended_for(best_band: str, ranked_by: str) -> str:
     """Return what the commended have in common. `ranked_by` is “total” or “points” under a quota, else empty."""
     if not ranked_by:

@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from documents.registry import Registry
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Callable
     from datetime import date
 
-    from django.db.models import Exists, QuerySet
+    from django.db.models import Exists
 
     from evaluation.base.core.transitions import Condition
     from evaluation.base.roster.importing.importer import Importer
-    from evaluation.base.roster.models import Membership, TableImport
-    from evaluation.base.roster.seats.reported import Mandates, ReportElsewhere
+    from evaluation.base.roster.models import TableImport
+    from evaluation.base.roster.seats.reported import ReportSource
 
 # By the name of the annotation: what a higher app needs on every page, read in one query with the user's roles.
 READ_WITH_ROLES: Registry[Exists] = Registry()
@@ -29,11 +29,8 @@ ISSUED_SINCE_IMPORT: Registry[Callable[[TableImport, int], str]] = Registry()
 # Sentences that name what was issued about a year, which no import changes. The arguments are congress ID and year.
 ISSUED_ABOUT_YEAR: Registry[Callable[[int, int], list[str]]] = Registry()
 
-# The reports of these mandates, as rows of mandate ID and year. All sources are read in one query.
-REPORTED_YEARS: Registry[Callable[[Mandates], QuerySet[Any, tuple[int, int]]]] = Registry()
-
-# The reports that lower offices heard, as far as this reader may see them, each with the ID of its mandate.
-REPORTS_ELSEWHERE: Registry[Callable[[Mandates, Membership], Iterable[tuple[int, ReportElsewhere]]]] = Registry()
+# By origin: the kinds of report that make up a deputy's history.
+REPORT_SOURCES: Registry[ReportSource] = Registry()
 
 # The last day of the stage that a congress's running year is in, or comes to next; None if there is none.
 END_OF_STAGE: Registry[Callable[[int], date | None]] = Registry(default=lambda _congress: None)

@@ -1,6 +1,6 @@
 from django.apps import AppConfig
 
-from evaluation.base.roster.hooks import END_OF_STAGE, REPORTED_YEARS
+from evaluation.base.roster.hooks import END_OF_STAGE
 from evaluation.base.roster.signals import department_renamed
 
 
@@ -11,9 +11,7 @@ class PlanConfig(AppConfig):
     def ready(self) -> None:
         from evaluation.cycle.plan import reversals  # noqa: F401, PLC0415
         from evaluation.cycle.plan.actions.choosing import follow_renamed_unit  # noqa: PLC0415
-        from evaluation.cycle.plan.selection.proposal import heard_in_rounds  # noqa: PLC0415 - needs the models
         from evaluation.cycle.plan.stage_end import end_of_stage  # noqa: PLC0415
 
         END_OF_STAGE.register(end_of_stage)
-        REPORTED_YEARS.register(heard_in_rounds)
         department_renamed.connect(follow_renamed_unit)

@@ -13,6 +13,7 @@ HUNDRED = Decimal(100)
 RESULT, RECORDS = "result", "records"  # computed by the system; other sources are imported
 VETOED, NOT_APPRAISED = "一票否决", "不参加考核"  # in place of a band
 CONVERTED = "_converted"  # among a row's scores: how its points were converted to a whole year
+WITHOUT_VOTES = "_without_votes"  # likewise: its report has a grade, but no votes from which to make a mark
 USUAL_POOR_YEARS = 2
 HIGHEST_TOTAL = Decimal("9999.9")  # that can be stored
 

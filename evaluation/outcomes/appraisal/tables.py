@@ -17,7 +17,7 @@ from evaluation.base.core.rounding import figure_text, half_up, percent_text
 from evaluation.base.core.tables import Column, NumberColumn, Table, by_name
 from evaluation.base.core.wording import join_clauses, join_words
 from evaluation.outcomes.appraisal.queries import absent_sources, has_left
-from evaluation.outcomes.appraisal.rules import RECORDS, RESULT, Source
+from evaluation.outcomes.appraisal.rules import RECORDS, RESULT, WITHOUT_VOTES, Source
 from evaluation.outcomes.appraisal.wording import conversion_in_words
 from evaluation.outcomes.points.wording import number
 
@@ -154,6 +154,8 @@ class DeputyAppraisalsTable(Table):
             return ""
         share = percent_text(source.weight, sum(each.weight for each in self.scheme.sources))
         words = gettext("No %(source)s (%(share)s): the total is from the other scores alone")
+        if WITHOUT_VOTES in record.scores:
+            words = gettext("%(source)s (%(share)s) has no votes: the total is from the other scores alone")
         return words % {"source": source.title, "share": share}
 
     def value_talk(self, record: DeputyAppraisal) -> str:

@@ -17,8 +17,9 @@ from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.base.roster.seats.changes import SeatChange
 from evaluation.base.roster.seats.holding import end_of
 from evaluation.base.roster.seats.levels import precedence
+from evaluation.base.roster.seats.reported import Origin
 from evaluation.outcomes.appraisal.honours import award
-from evaluation.outcomes.appraisal.marks import counted_results, mark_of
+from evaluation.outcomes.appraisal.marks import Marks, counted_reports
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Exemption, YearOutcome
 from evaluation.outcomes.appraisal.owed_reports import owing_a_report
 from evaluation.outcomes.appraisal.queries import free_term, has_left
@@ -28,6 +29,7 @@ from evaluation.outcomes.appraisal.rules import (
     RECORDS,
     RESULT,
     VETOED,
+    WITHOUT_VOTES,
     Scheme,
     is_reason_to_talk,
 )
@@ -71,6 +73,7 @@ def _open_ones(congress: Congress) -> QuerySet[Appraisal]:
 def follow_corrected_days(by: Membership, action: str, **_kwargs: object) -> None:
     """Audit listener: who is appraised, and who served long enough, depends on the days of the mandates."""
     is_correction = action in {
+        "roster.correct_days_in_office",
         "roster.correct_first_day",
         "roster.correct_term",
         "roster.reopen_term",
@@ -119,7 +122,8 @@ def work_out(appraisal: Appraisal) -> None:
     seats: defaultdict[int, list[Mandate]] = defaultdict(list)  # a deputy of two levels is appraised once
     for mandate in mandates:
         seats[mandate.deputy_id].append(mandate)
-    scores, earlier = _scores(appraisal, mandates), poor_years(mandates.values("pk"), year)
+    scores, without_votes = _scores(appraisal, mandates)
+    earlier = poor_years(mandates.values("pk"), year)
     average = (
         _average([of[RESULT] for of in scores.values() if RESULT in of]) if scheme.without_turn == "average" else None
     )
@@ -146,6 +150,8 @@ def work_out(appraisal: Appraisal) -> None:
         if not (of or row.exempt or row.veto or row.unreported == Unreported.OPEN):
             row.exempt = NO_PART
         rows.append(_appraised(row, scheme, of, needed, earlier.get(mandate.pk, [])))
+        if mandate.deputy_id in without_votes and (row.averaged or RESULT not in of):
+            row.scores[WITHOUT_VOTES] = True
         if of.get(RECORDS, earned) != earned:
             row.scores[CONVERTED] = _conversion(earned, mandate, year)
         row.talk |= not row.exempt and any(score.talk for score in counted)  # the points table asks for one
@@ -228,20 +234,23 @@ def _average(scores: Collection[Decimal]) -> Decimal | None:
     return sum(scores, Decimal(0)) / len(scores) if scores else None
 
 
-def _scores(appraisal: Appraisal, mandates: QuerySet[Mandate]) -> defaultdict[int, Scores]:
-    """Each mandate's evaluation result and imported scores. A result only counts once the deputy has been told."""
+def _scores(appraisal: Appraisal, mandates: QuerySet[Mandate]) -> tuple[defaultdict[int, Scores], set[int]]:
+    """Return each mandate's mark and imported scores, and the deputies whose file gives a grade but no votes."""
     scores: defaultdict[int, Scores] = defaultdict(dict)
     sources = {source.key for source in appraisal.scheme.sources}
     results: defaultdict[int, list[Decimal]] = defaultdict(list)
-    notified = counted_results(appraisal.year, mandates)
-    for result in notified if RESULT in sources else ():
-        if (mark := mark_of(result)) is not None:
-            results[vars(result)["mandate"]].append(mark)
+    without_votes = set()
+    marks = Marks(appraisal.congress_id, appraisal.year)
+    for report in counted_reports(appraisal.year, mandates) if RESULT in sources else ():
+        if (mark := marks.of(report)) is not None:
+            results[report.mandate_id].append(mark)
+        elif report.origin != Origin.HELD:
+            without_votes.add(report.deputy_id)
     for mandate, worths in results.items():
         scores[mandate][RESULT] = sum(worths, Decimal(0)) / len(worths)
     for rating in appraisal.ratings.filter(mandate__in=mandates, source__in=sources):
         scores[rating.mandate_id][rating.source] = rating.points
-    return scores
+    return scores, without_votes
 
 
 def poor_years(mandates: Collection[int] | QuerySet[Mandate, Any], before: int) -> dict[int, list[bool]]:

@@ -105,6 +105,23 @@ class YearCount(models.Model):
         return f"{self.congress_id} {self.year}"
 
 
+class MeetingsOnlyYear(models.Model):
+    """A year in which only the reports made at a meeting here earn points.
+
+    It was counted before imported and returned reports earned any, and its points must not change by an upgrade.
+    """
+
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+", db_index=False)
+    year = models.PositiveSmallIntegerField()
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [models.UniqueConstraint(fields=["congress", "year"], name="meetings_only_year_once")]
+
+    def __str__(self) -> str:
+        return f"{self.congress_id} {self.year}"
+
+
 class LedgerImport(models.Model):
     """A ledger or a list of opening balances on its way into the duty records, and afterwards, to be undone."""
 

@@ -163,7 +163,7 @@ class Mandate(models.Model):
 
 
 class PriorReport(models.Model):
-    """A year in which a deputy reported before this product kept the record (已述职年度).
+    """A report that a deputy made before this product kept the record (已述职年度).
 
     A roster gives the year alone. The office's list of earlier reports may give the rest.
     """
@@ -181,8 +181,13 @@ class PriorReport(models.Model):
     is_dropped = models.BooleanField(default=False, db_default=False)  # it was settled without being done
 
     class Meta:
-        ordering = ["year"]
-        constraints = [models.UniqueConstraint(fields=["mandate", "year"], name="prior_once")]
+        ordering = ["year", "day"]
+        constraints = [
+            models.UniqueConstraint(fields=["mandate", "year", "day"], name="prior_once_a_day"),
+            models.UniqueConstraint(
+                fields=["mandate", "year"], condition=models.Q(day=None), name="prior_once_undated"
+            ),
+        ]
 
     def __str__(self) -> str:
         return str(self.year)

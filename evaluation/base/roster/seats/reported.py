@@ -1,30 +1,145 @@
-"""The years in which deputies reported (已述职年度): what the roster says, and what later stages know."""
+"""A deputy's history of reports: those held here, those imported, and those confirmed from a lower office's return.
+
+Each kind is a `ReportSource`. `reports_of` returns the reports with their votes and grades. `reported_years` reads the
+same rows, and returns only their years.
+"""
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
+from enum import StrEnum
+from typing import Any, NamedTuple
 
-from django.db.models import Q, QuerySet
+from django.db.models import F, Q, QuerySet, Value
 
-from evaluation.base.roster.hooks import REPORTED_YEARS
-from evaluation.base.roster.models import Mandate, PriorReport
+from evaluation.base.roster.hooks import REPORT_SOURCES
+from evaluation.base.roster.models import Mandate, Membership, PriorReport
+from evaluation.base.roster.queries.visible import result_is_readable
 from evaluation.base.roster.seats.own_terms import Service, services
 
-Mandates = Sequence[Mandate] | QuerySet[Mandate]
+Mandates = Collection[int] | QuerySet[Mandate]
+Votes = tuple[tuple[str, int], ...]
+ABSTAINED, INVALID = "弃权", "无效"  # headings of an imported list
 
 
-@dataclass(frozen=True, slots=True)
-class ReportElsewhere:
-    """A report that a lower office heard. `grade` and `votes` are empty for a reader who may not see them."""
+class Origin(StrEnum):
+    """Where a report is on record. Of several rows about one report, that of the first origin here is told."""
 
+    HELD = "held"
+    RETURNED = "returned"
+    IMPORTED = "imported"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Outcome:
+    """The result of a report. `votes` has the grades alone; `voters` is None where nobody stated their number."""
+
+    grade: str = ""
+    votes: Votes = ()
+    voters: int | None = None
+    abstained: int = 0
+    invalid: int = 0
+    record: Any = None  # the `Result` of a report that was held here; the `PriorReport` of an imported one
+
+    @property
+    def unaccounted(self) -> int:
+        """Return the number of voters for whom no column of a file accounts. They count as abstaining."""
+        cast = sum(count for _grade, count in self.votes) + self.abstained + self.invalid
+        return max((self.voters or 0) - cast, 0)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Report:
+    """One duty report.
+
+    row_id    the ID of its assessment, its confirmed row or its `PriorReport`
+    first_day of one held here: the day of its first meeting; `day` is that of the meeting that rated it
+    is_rated  it has votes or a grade, even if the reader may not see them
+    outcome   None if the reader may not see it
+    office    the lower office that returned it
+    is_listed the office's list of earlier reports has it, and not only a roster
+    further   the other rows that are on record about it
+    """
+
+    origin: Origin
+    row_id: int
+    mandate_id: int
+    deputy_id: int
     year: int
-    office: str
-    grade: str
-    votes: tuple[tuple[str, int], ...]
+    day: date | None = None
+    first_day: date | None = None
+    is_rated: bool = False
+    outcome: Outcome | None = None
+    office: str = ""
+    is_listed: bool = False
+    further: tuple["Report", ...] = ()
+
+    @property
+    def rows(self) -> tuple["Report", ...]:
+        """Return the report itself and the other rows about it."""
+        return self, *self.further
 
 
-def reported_years(mandates: Mandates, day: date | None = None) -> dict[int, set[int]]:
+class ReportSource(NamedTuple):
+    """One kind of report.
+
+    rows  all its rows, each with a `mandate` and the annotation `report_year`
+    read  makes reports of some of those rows, for a reader
+    """
+
+    rows: Callable[[], QuerySet[Any]]
+    read: Callable[[QuerySet[Any], Membership | None], Iterable[Report]]
+
+
+def reports_of(mandates: Mandates, reader: Membership | None, years: Collection[int] | None = None) -> list[Report]:
+    """Return the reports made in these seats, by deputy, year and day. The number of queries is fixed.
+
+    Each has its outcome if `reader` may see it. Without a reader all have: that is for calculations, which show none.
+    """
+    origins = {origin for _seat, _year, origin in _on_record(mandates, years)}
+    by_year: dict[tuple[int, int], list[Report]] = defaultdict(list)
+    for origin in origins:
+        for row in REPORT_SOURCES[origin].read(_rows_of(origin, mandates, years), reader):
+            by_year[row.deputy_id, row.year].append(row)
+    return [report for key in sorted(by_year) for report in _joined(by_year[key])]
+
+
+def is_one_report(day: date | None, other_day: date | None) -> bool:
+    """Return whether two rows of one deputy and year are one report: unless both state a day, and the days differ."""
+    return day is None or other_day is None or day == other_day
+
+
+def _joined(rows: Sequence[Report]) -> Iterator[Report]:
+    """Yield the reports of one deputy and year. A row without a day belongs to the first of them."""
+    days = sorted({row.day for row in rows if row.day})
+    by_day: dict[date | None, list[Report]] = {day: [] for day in days} or {None: []}
+    for row in sorted(rows, key=_precedence):
+        by_day[row.day or next(iter(by_day))].append(row)
+    for day, (told, *further) in by_day.items():
+        yield replace(told, day=day, further=tuple(further))
+
+
+def _precedence(row: Report) -> tuple[bool, int, bool, int]:
+    """A row with a result is told before one without, then by its origin, then the latest."""
+    return not row.is_rated, list(Origin).index(row.origin), not row.is_listed, -row.row_id
+
+
+def _rows_of(origin: Origin, mandates: Mandates, years: Collection[int] | None) -> QuerySet[Any]:
+    rows = REPORT_SOURCES[origin].rows().filter(mandate__in=mandates).order_by()
+    return rows if years is None else rows.filter(report_year__in=years)
+
+
+def _on_record(mandates: Mandates, years: Collection[int] | None = None) -> Iterable[tuple[int, int, Origin]]:
+    """Return mandate ID, year and origin of the rows of all sources, with one query."""
+    first, *others = (
+        _rows_of(origin, mandates, years).values_list("mandate", "report_year", Value(origin.value))
+        for origin in Origin
+    )
+    return [(seat, year, Origin(origin)) for seat, year, origin in first.union(*others)]
+
+
+def reported_years(mandates: Sequence[Mandate] | QuerySet[Mandate], day: date | None = None) -> dict[int, set[int]]:
     """Return, by mandate ID, the years of the deputy's reports in the seat's own term; the set may be empty.
 
     A report counts for all of a person's seats. `day` chooses the term of a seat that has been held in two.
@@ -33,18 +148,65 @@ def reported_years(mandates: Mandates, day: date | None = None) -> dict[int, set
     return years_in_service(asked, services(asked, day))
 
 
-def years_in_service(
-    mandates: Collection[int] | QuerySet[Mandate], served: Mapping[int, Service]
-) -> dict[int, set[int]]:
+def years_in_service(mandates: Mandates, served: Mapping[int, Service]) -> dict[int, set[int]]:
     """Return `reported_years` for a caller that has read the `services` of these mandates."""
     further_seats = {seat for service in served.values() for seat in service.seats}
     seats = Mandate.objects.filter(Q(pk__in=mandates) | Q(pk__in=further_seats))
+    return years_covered(((seat, year) for seat, year, _origin in _on_record(seats)), served)
+
+
+def years_covered(rows: Iterable[tuple[int, int]], served: Mapping[int, Service]) -> dict[int, set[int]]:
+    """Return `reported_years` for a caller that has also read the reports. `rows` are their mandate IDs and years."""
+    further_seats = {seat for service in served.values() for seat in service.seats}
     by_seat: dict[int, set[int]] = defaultdict(set)
-    on_the_roster = PriorReport.objects.filter(mandate__in=seats).values_list("mandate", "year").order_by()
-    for seat, year in on_the_roster.union(*(source(seats).order_by() for source in REPORTED_YEARS.values())):
+    for seat, year in rows:
         by_seat[seat].add(year)
     own = {seat: years for seat, years in by_seat.items() if seat not in further_seats}
     for mandate_id, service in served.items():
         if years := {year for seat in service.seats for year in by_seat[seat] if service.includes(year)}:
             own[mandate_id] = years
     return defaultdict(set, own)
+
+
+def filed_result_is_readable(reader: Membership | None) -> Any:
+    """Return `result_is_readable` for the reader of `reports_of`, who may be nobody."""
+    return result_is_readable(reader) if reader else Value(value=True)
+
+
+def outcome_of(prior: PriorReport) -> Outcome:
+    """Return what an imported row says of the result."""
+    counts = dict(prior.votes)
+    abstained, invalid = counts.pop(ABSTAINED, 0), counts.pop(INVALID, 0)
+    votes = tuple(counts.items())
+    return Outcome(
+        grade=prior.grade, votes=votes, voters=prior.voters, abstained=abstained, invalid=invalid, record=prior
+    )
+
+
+def grades_imported(congress_id: int, year: int) -> set[str]:
+    """Return the grades for which a year's imported rows have votes. One row lacks those whose cells were empty."""
+    rows = PriorReport.objects.filter(mandate__term__congress=congress_id, year=year).order_by()
+    headings = {grade for votes in rows.values_list("votes", flat=True).distinct() for grade, _count in votes}
+    return headings - {ABSTAINED, INVALID}
+
+
+def _imported_rows() -> QuerySet[Any]:
+    return PriorReport.objects.annotate(report_year=F("year"))
+
+
+def _read_imported(rows: QuerySet[Any], reader: Membership | None) -> Iterator[Report]:
+    for prior in rows.annotate(deputy_id=F("mandate__deputy"), is_readable=filed_result_is_readable(reader)):
+        yield Report(
+            origin=Origin.IMPORTED,
+            row_id=prior.pk,
+            mandate_id=prior.mandate_id,
+            deputy_id=prior.deputy_id,
+            year=prior.year,
+            day=prior.day,
+            is_rated=bool(prior.grade or prior.votes),
+            outcome=outcome_of(prior) if prior.is_readable else None,
+            is_listed=prior.is_listed,
+        )
+
+
+REPORT_SOURCES[Origin.IMPORTED] = ReportSource(_imported_rows, _read_imported)

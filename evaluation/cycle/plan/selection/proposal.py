@@ -16,7 +16,7 @@ from evaluation.base.roster.seats.levels import one_to_report
 from evaluation.base.roster.seats.own_terms import Service, services
 from evaluation.base.roster.seats.reported import years_in_service
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.plan.queries import has_reported, rules_of, schedule_of
+from evaluation.cycle.plan.queries import rules_of, schedule_of
 from evaluation.cycle.plan.selection.reporting_again import reporting_again
 from evaluation.cycle.plan.states import Participation, PlanState, Stage
 
@@ -181,11 +181,3 @@ def heard_on(plan: Plan) -> date:
     """The first day on which reports may be heard."""
     days = schedule_of(plan).get(Stage.MEETING)
     return days[0] if days else date(plan.year, 12, 31)
-
-
-def heard_in_rounds(mandates: Sequence[Mandate] | QuerySet[Mandate]) -> QuerySet[Assessment, tuple[int, int]]:
-    """Return mandate ID and year of each report that a plan heard. The next year is planned before this is sealed."""
-    ended = Q(plan__state__in=(PlanState.SEALED, PlanState.FINISHED))
-    counted = Q(has_reported(), plan__state=PlanState.RUNNING)
-    heard = Assessment.objects.filter(ended | counted, participation=Participation.ACTIVE, mandate__in=mandates)
-    return heard.values_list("mandate_id", "plan__year")

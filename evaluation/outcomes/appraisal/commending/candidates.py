@@ -5,17 +5,14 @@ from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
 
-from django.db.models import F
 from django.utils.functional import cached_property
 
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Mandate, Membership, Term
 from evaluation.base.roster.seats.levels import one_each
-from evaluation.cycle.plan.states import IN_FORCE
-from evaluation.cycle.result.models import Result
-from evaluation.cycle.result.queries import visible_to
+from evaluation.base.roster.seats.reported import Report, reports_of
 from evaluation.outcomes.appraisal.commending.queries import commendation_of
-from evaluation.outcomes.appraisal.marks import mark_of
+from evaluation.outcomes.appraisal.marks import Marks, scored_standing
 from evaluation.outcomes.appraisal.models import Appraisal, DeputyAppraisal
 from evaluation.outcomes.appraisal.queries import deputy_appraisals, has_left
 from evaluation.outcomes.appraisal.working_out import follow_records
@@ -30,17 +27,18 @@ class Candidate:
     """One row. `rank` is by votes, and 0 for a deputy without any."""
 
     mandate: Mandate
-    result: Result | None
+    report: Report | None  # the year's last one with a result that the reader may see
     points: str
     appraised: DeputyAppraisal | None
     rank: int = 0
 
     @property
     def votes(self) -> str:
-        if self.result is None:
+        outcome = self.report.outcome if self.report else None
+        if outcome is None:
             return ""
-        counts = join_words(f"{grade.grade} {grade.count}" for grade in self.result.grades.all())
-        return " · ".join(filter(None, [self.result.summary, counts]))
+        counts = join_words(f"{grade} {count}" for grade, count in outcome.votes)
+        return " · ".join(filter(None, [outcome.grade, counts]))
 
     @property
     def appraisal(self) -> str:
@@ -55,22 +53,22 @@ class Candidate:
         return self.mandate.ended_on is not None and has_left(self.mandate)
 
 
-def _strength(result: Result) -> tuple[Fraction, ...]:
-    """Return what results are ranked by: a score, or else the share of the best grade, then of the next."""
-    if result.standing and result.standing.score:
-        return (Fraction(mark_of(result) or 0) / 100,)
-    counts = [grade.count for grade in result.grades.all()]
-    voters = sum(counts) + result.abstained
+def _strength(report: Report, marks: Marks) -> tuple[Fraction, ...]:
+    """Return what reports are ranked by: a score, or else the share of the best grade, then of the next."""
+    if scored_standing(report):
+        return (Fraction(marks.of(report) or 0) / 100,)
+    counts = [count for _grade, count in marks.votes(report)]
+    voters = sum(counts) + (report.outcome.abstained if report.outcome else 0)
     return tuple(Fraction(count, voters or 1) for count in counts)
 
 
-def _ranked(candidates: Sequence[Candidate]) -> Iterator[Candidate]:
-    """Yield those with votes, the best first. Equal votes share a rank."""
-    strengths = [(_strength(candidate.result), candidate) for candidate in candidates if candidate.result]
+def _ranked(candidates: Sequence[Candidate], marks: Marks) -> Iterator[Candidate]:
+    """Yield those with a result, the best first. Equal votes share a rank, and a grade alone has none."""
+    strengths = [(_strength(candidate.report, marks), candidate) for candidate in candidates if candidate.report]
     strengths.sort(key=lambda pair: pair[0], reverse=True)
     ranks: dict[tuple[Fraction, ...], int] = {}
     for place, (strength, candidate) in enumerate(strengths, 1):
-        candidate.rank = ranks.setdefault(strength, place)
+        candidate.rank = ranks.setdefault(strength, place) if strength else 0
         yield candidate
 
 
@@ -88,11 +86,8 @@ class Candidates:
     @cached_property
     def all(self) -> list[Candidate]:
         """Return one row for each deputy, in the order of the roster."""
-        results = visible_to(self.reader).filter(
-            assessment__mandate__in=self.seats, assessment__plan__year=self.year, assessment__plan__state__in=IN_FORCE
-        )
-        results = results.annotate(deputy=F("assessment__mandate__deputy")).prefetch_related("grades").order_by("pk")
-        latest = {vars(result)["deputy"]: result for result in results}
+        reports = reports_of(self.seats, self.reader, [self.year])
+        latest = {report.deputy_id: report for report in reports if report.is_rated and report.outcome}
         rows = deputy_appraisals(self.appraisal) if self.appraisal else DeputyAppraisal.objects.none()
         appraised = {row.mandate.deputy_id: row for row in rows}
         points = self._points()
@@ -100,7 +95,7 @@ class Candidates:
         return [
             Candidate(
                 mandate,
-                result=latest.get(mandate.deputy_id),
+                report=latest.get(mandate.deputy_id),
                 points=number(points[mandate.deputy_id]) if mandate.deputy_id in points else "",
                 appraised=appraised.get(mandate.deputy_id),
             )
@@ -128,8 +123,8 @@ class Candidates:
     @cached_property
     def shown(self) -> list[Candidate]:
         """Return those who reported, by their votes. After them come those who are ticked or tie for the quota."""
-        unheard = (candidate for candidate in self.all if not candidate.result)
-        return [*_ranked(self.all), *filter(self._is_in_question, unheard)]
+        unheard = (candidate for candidate in self.all if not candidate.report)
+        return [*_ranked(self.all, Marks(self.congress.pk, self.year)), *filter(self._is_in_question, unheard)]
 
     def _is_in_question(self, candidate: Candidate) -> bool:
         return candidate.mandate.pk in self.ticked or bool(candidate.appraised and candidate.appraised.honour)

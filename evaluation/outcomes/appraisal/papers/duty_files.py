@@ -40,7 +40,7 @@ def duty_file(page: Page) -> DutyFile:
             work=tuple(f"{each.year}年：{'；'.join(each.work)}。" for each in page.years if each.work),
             honours=tuple(f"{one.year}年：{title}" for one in page.years for title in one.honours),
             done=tuple(page.done),
-            has_not_reported=page.has_not_reported,
+            has_not_reported=not page.reported,
         )
 
 

@@ -11,7 +11,14 @@ from django.utils import timezone
 from documents.facts import Paper
 from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet, AppraisedRow
 from documents.speaking import in_chinese
-from documents.statements.appraisal import BY_SERVICE, NOT_ALL_COUNTED, not_held, scaled, without_result
+from documents.statements.appraisal import (
+    BY_SERVICE,
+    NOT_ALL_COUNTED,
+    graded_without_votes,
+    not_held,
+    scaled,
+    without_result,
+)
 from documents.statements.commendation import correction_words, decision_words
 from documents.statements.count import day_words
 from evaluation.base.roster.office import facts_of_office, level_word
@@ -22,7 +29,7 @@ from evaluation.outcomes.appraisal.honours import passed_over
 from evaluation.outcomes.appraisal.models import Appraisal
 from evaluation.outcomes.appraisal.presenters.appraisal import AppraisalPage
 from evaluation.outcomes.appraisal.queries import absent_sources, deputy_appraisals
-from evaluation.outcomes.appraisal.rules import NOT_APPRAISED, RECORDS, RESULT, VETOED, shares_of
+from evaluation.outcomes.appraisal.rules import NOT_APPRAISED, RECORDS, RESULT, VETOED, WITHOUT_VOTES, shares_of
 from evaluation.outcomes.appraisal.schemes import own_note
 from evaluation.outcomes.appraisal.states import Unreported
 from evaluation.outcomes.appraisal.tables import DeputyAppraisalsTable
@@ -127,7 +134,11 @@ def _scoring(appraisal: Appraisal) -> dict[str, Any]:
     scheme, scored = appraisal.scheme, appraisal.deputy_appraisals.exclude(total=None)
     absent = absent_sources(appraisal)
     sources = {source.key: source for source in scheme.sources if source not in absent}
-    exceptions = "".join(not_held(source.title) for source in absent if source.key == RESULT)
+    grades_alone = scored.filter(scores__has_key=WITHOUT_VOTES)
+    graded, scored = Counter(grades_alone.values_list("averaged", flat=True)), scored.exclude(pk__in=grades_alone)
+    exceptions = "".join(not_held(source.title) for source in absent if source.key == RESULT and not graded)
+    for title in (source.title for source in scheme.sources if source.key == RESULT and graded):
+        exceptions += graded_without_votes(title, graded.total(), averaged=True in graded)
     if RESULT in sources:
         exceptions += without_result(
             sources[RESULT].title,

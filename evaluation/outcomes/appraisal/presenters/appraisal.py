@@ -13,11 +13,11 @@ from django.utils.translation import gettext as _
 from evaluation.base.core.recording import recordings_of
 from evaluation.base.core.rounding import figure_text
 from evaluation.base.core.wording import join_words
-from evaluation.base.roster.models import Mandate
+from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.seats.levels import held_with
 from evaluation.base.roster.seats.terms import terms_in
 from evaluation.cycle.result.models import Result
-from evaluation.outcomes.appraisal.marks import counted_results, mark_of, scale_in_words, sum_in_words
+from evaluation.outcomes.appraisal.marks import Marks, counted_reports
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Reopening
 from evaluation.outcomes.appraisal.queries import (
     absent_sources,
@@ -26,7 +26,16 @@ from evaluation.outcomes.appraisal.queries import (
     left_without_score,
     result_in_words,
 )
-from evaluation.outcomes.appraisal.rules import CONVERTED, HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED, shares_of
+from evaluation.outcomes.appraisal.rules import (
+    CONVERTED,
+    HUNDRED,
+    NOT_APPRAISED,
+    RECORDS,
+    RESULT,
+    VETOED,
+    WITHOUT_VOTES,
+    shares_of,
+)
 from evaluation.outcomes.appraisal.schemes import true_note
 from evaluation.outcomes.appraisal.wording import conversion_in_words
 from evaluation.outcomes.points.models import Entry, YearScore
@@ -134,9 +143,16 @@ class AppraisalPage:
     @cached_property
     def scale(self) -> str:
         """Return how votes become a mark, if the appraisal has any."""
-        results = counted_results(self.appraisal.year, self.appraisal.deputy_appraisals.values("mandate"))
-        result = results.first() if self.scheme.weighs(RESULT) else None
-        return scale_in_words(result) if result else ""
+        if not self.scheme.weighs(RESULT):
+            return ""
+        marked = self.appraisal.deputy_appraisals.filter(scores__has_key=RESULT, averaged=False, unreported="")
+        seats = Mandate.objects.filter(deputy__in=marked.order_by("pk").values("mandate__deputy")[:1])
+        reports = counted_reports(self.appraisal.year, seats)
+        return next((self.marks.scale_in_words(report) for report in reports if self.marks.of(report) is not None), "")
+
+    @cached_property
+    def marks(self) -> Marks:
+        return Marks(self.appraisal.congress_id, self.appraisal.year)
 
     @cached_property
     def changed_since(self) -> str:
@@ -250,8 +266,9 @@ class AppraisalPage:
 class RowPage:
     """One deputy's appraisal, with how it came about."""
 
-    def __init__(self, row: DeputyAppraisal) -> None:
+    def __init__(self, row: DeputyAppraisal, reader: Membership) -> None:
         self.row, self.appraisal, self.scheme = row, row.appraisal, row.appraisal.scheme
+        self.reader = reader
         self.whole = AppraisalPage(row.appraisal)
 
     @property
@@ -272,15 +289,23 @@ class RowPage:
     def marks(self) -> list[str]:
         """Return how the deputy's votes became the mark, unless they have been corrected since it was final."""
         seats = Mandate.objects.filter(held_with(self.row.mandate, "pk"))
-        results = [result for result in counted_results(self.appraisal.year, seats) if mark_of(result) is not None]
-        marks = [mark_of(result) or Decimal(0) for result in results]
-        if not results or sum(marks, Decimal(0)) / len(marks) != Decimal(self.row.scores.get(RESULT, -1)):
+        marks = self.whole.marks
+        reports = counted_reports(self.appraisal.year, seats, self.reader)
+        marked = [(report, mark) for report in reports if (mark := marks.of(report)) is not None]
+        mean = sum((mark for _report, mark in marked), Decimal(0)) / len(marked) if marked else None
+        if mean != Decimal(self.row.scores.get(RESULT, -1)):
             return []
-        return [scale_in_words(results[0]), *filter(None, map(sum_in_words, results))]
+        sums = (marks.sum_in_words(report) for report, _mark in marked)
+        return [marks.scale_in_words(marked[0][0]), *filter(None, sums)]
+
+    @property
+    def has_no_votes(self) -> bool:
+        return WITHOUT_VOTES in self.row.scores
 
     @property
     def has_no_result(self) -> bool:
-        return self.scheme.weighs(RESULT) and RESULT not in self.row.scores and self.row.total is not None
+        lacks_mark = self.scheme.weighs(RESULT) and RESULT not in self.row.scores
+        return lacks_mark and self.row.total is not None and not self.has_no_votes
 
     @property
     def scores(self) -> list[tuple[str, str]]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 
-from django.db.models import Q, QuerySet, Sum, prefetch_related_objects
+from django.db.models import Q, QuerySet, Sum
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -24,7 +24,7 @@ from evaluation.cycle.plan.parties import level_label
 from evaluation.cycle.rectification.states import ItemState
 from evaluation.outcomes.appraisal.models import DeputyAppraisal
 from evaluation.outcomes.appraisal.presenters.file_year import FileYear
-from evaluation.outcomes.appraisal.presenters.term_years import marginal_years, service_of, years_of
+from evaluation.outcomes.appraisal.presenters.term_years import TermYears, marginal_years, service_of, years_of
 from evaluation.outcomes.appraisal.queries import rows_visible_to
 from evaluation.outcomes.points.ledger.facts import ROLES
 from evaluation.outcomes.points.ledger.work import APART, ledger_lines, once_each, verified_records
@@ -94,10 +94,13 @@ class DutyFile:
         return own_term(self.mandate)
 
     @cached_property
+    def _term(self) -> TermYears:
+        return years_of([self.mandate], self.reader)
+
+    @cached_property
     def years(self) -> list[FileYear]:
         """The years of the mandate, up to the current year."""
-        years = years_of([self.mandate], self.reader)[self.mandate.pk]
-        prefetch_related_objects([year.result for year in years.values() if year.result], "grades")
+        years = self._term.told[self.mandate.pk]
         for fill in (self._records, self._handling, self._commendations):
             fill(years)
         marginal = marginal_years(self.own_term)
@@ -105,9 +108,9 @@ class DutyFile:
         return told or list(years.values())
 
     @property
-    def has_not_reported(self) -> bool:
-        """本届未述职."""
-        return not any(year.reports and not year.other_term for year in self.years)
+    def reported(self) -> set[int]:
+        """Return the years that count for the term's coverage."""
+        return self._term.reported[self.mandate.pk]
 
     @cached_property
     def _as_recorded(self) -> list[Fact]:
@@ -266,7 +269,7 @@ class DutyFile:
         carried_on = {item.came_from_id for item in items}
         items = [item for item in items if item.pk not in carried_on]
         solved = sum(item.state == ItemState.CLOSED and not item.is_disputed for item in items)
-        earlier = [year.imported for year in years if year.imported and year.imported.problem]
+        earlier = [prior for year in years for prior in year.imported_problems]
         solved += sum(not (report.has_open_problem or report.has_dropped_problem) for report in earlier)
         codes = {item.code for item in items}
         inherited = sum(code not in codes for year in years for _year, _problem, code in year.inherited)

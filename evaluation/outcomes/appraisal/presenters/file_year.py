@@ -1,9 +1,8 @@
 """One year of a deputy's term, and the words in which the duty file and the term's table tell it."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
 
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
@@ -12,11 +11,11 @@ from django.utils.translation import ngettext, pgettext
 from documents.speaking import term_in_words
 from evaluation.base.core.wording import join_clauses, join_words, labelled
 from evaluation.base.roster.models import PriorReport
-from evaluation.base.roster.seats.reported import ReportElsewhere
+from evaluation.base.roster.seats.reported import ABSTAINED, INVALID, Origin, Report
 from evaluation.cycle.plan.states import Participation
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.states import ItemState
-from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.held_reports import result_of
 from evaluation.outcomes.appraisal.rules import NOT_APPRAISED
 from evaluation.work.duty.kinds import Part
 from evaluation.work.suggestion.states import OVER
@@ -44,8 +43,8 @@ class FileYear:
     excused: int = 0
     points: str = ""
     band: str = ""
-    result: Result | None = None
-    reports: bool | None = None  # None: nothing is known of the year
+    reports: list[Report] = field(default_factory=list)  # the earliest first
+    is_known: bool = False  # a plan of the year has the deputy, or left them out
     rectifies: bool = False  # the plan under which the deputy reported follows up problems
     items: list[Item] = field(default_factory=list)
     proposals: list[str] = field(default_factory=list)
@@ -56,14 +55,11 @@ class FileYear:
     solved: int = 0
     other_term: int = 0  # the number of the term in which the deputy reported that year, if not this one
     unsolved: set[str] = field(default_factory=set)  # the states of the followed suggestions that are not solved
-    elsewhere: list[ReportElsewhere] = field(default_factory=list)
-    imported: PriorReport | None = None  # from the office's list; with its year alone for who may not read the rest
+    imported_problems: list[PriorReport] = field(default_factory=list)
     participation: str = ""  # in the year's plan, of somebody who has not reported
-    assessment_code: str = ""  # of the result
     appraisal_code: str = ""  # of the band
     handled: dict[str, str] = field(default_factory=dict)  # title of a suggestion → what became of it
     is_over: bool = False  # the year or the mandate
-    heard_on: date | None = None  # the day of the result's meeting
     honour: str = ""  # from the year's list of outstanding deputies
     inherited: list[tuple[int, str, str]] = field(default_factory=list)  # open in the lists of other terms: `problems`
     raised_in: dict[str, int] = field(default_factory=dict)  # by the code of an item that was carried into this year
@@ -92,7 +88,7 @@ class FileYear:
 
     @property
     def evaluation(self) -> Summary:
-        summary = self._with_elsewhere if self.elsewhere else self._evaluation
+        summary = self._evaluation
         return replace(summary, words=f"{summary.words} · {self.seat_note}") if self.seat_note else summary
 
     @property
@@ -103,58 +99,24 @@ class FileYear:
         return _("Counts for each of the deputy's seats") if self.has_other_seat and self.reports else ""
 
     @property
-    def _with_elsewhere(self) -> Summary:
-        words, grade = [], ""
-        source = _("A further report came from %(office)s") if self.result else _("Reported by %(office)s")
-        for report in self.elsewhere:
-            votes = _votes_in_words(report.votes)
-            words += [source % {"office": report.office}, *([votes] if votes else [])]
-            grade = report.grade or grade
-        if self.result is None:
-            return Summary(" · ".join(words), grade or _("Reported that year"), "ok")
-        return replace(self._evaluation, words=" · ".join([self._evaluation.words, *words]))
-
-    @property
     def _evaluation(self) -> Summary:
-        if self.result is not None:
-            valid = ngettext("%(count)s valid ballot", "%(count)s valid ballots", self.result.valid)
-            votes = _votes_in_words((count.grade, count.count) for count in self.result.grades.all())
-            day, way = date_format(self.heard_on) if self.heard_on else "", self.result.tally and self.result.tally.way
-            words = [day, valid % {"count": self.result.valid}, votes, way or ""]
-            return Summary(" · ".join(filter(None, words)), self.outcome, "ok")
-        if report := self.imported:
-            voters = _("Voters: %(count)s") % {"count": report.voters} if report.voters else ""
-            facts = [date_format(report.day) if report.day else "", voters, _votes_in_words(report.votes)]
-            return Summary(" · ".join(filter(None, [*facts, _("Imported from the office's list")])), self.outcome, "ok")
+        if any(told := [_report_in_words(report) for report in self.reports]):
+            return Summary(join_clauses(filter(None, told)), self.outcome, "ok")
         if self.participation == Participation.ACTIVE and not (self.reports or self.is_over):
             return Summary(_("Reporting this year"), pgettext("duty file", "In progress"), "wait")
-        said = self.outcome or (_("Nothing on record") if self.reports is None else _("Not on that year's list"))
+        said = self.outcome or (_("Not on that year's list") if self.is_known else _("Nothing on record"))
         return Summary(" · ".join(filter(None, (said, put_off_in_words(self.put_off)))))
 
     @property
     def grade(self) -> str:
-        if self.result is not None:
-            return self.result.summary
-        grades = [self.imported.grade if self.imported else "", *(report.grade for report in self.elsewhere)]
-        return next(filter(None, reversed(grades)), "")
-
-    @property
-    def votes_without_grade(self) -> list[str]:
-        """Return the votes in words, grade by grade, of a report that has no overall grade to tell it by."""
-        if self.grade:
-            return []
-        if self.result is not None:
-            votes = [(count.grade, count.count) for count in self.result.grades.all()]
-        else:
-            sources = [self.imported.votes if self.imported else [], *(report.votes for report in self.elsewhere)]
-            votes = next(filter(None, reversed(sources)), [])
-        return [_votes_in_words([(grade, count)]) for grade, count in votes if count]
+        """Return the grades of the year's reports; empty if none has one that the reader may see."""
+        return self.outcome if any(map(grade_of, self.reports)) else ""
 
     @property
     def outcome(self) -> str:
         """Return the year's report in a word: its grade, or what became of it. Empty if none was made or planned."""
-        if self.result is not None or self.reports:
-            return self.grade or _("Reported that year")
+        if self.reports:
+            return join_words(grade_of(report) or _("Reported that year") for report in self.reports)
         if self.participation == Participation.DEFERRED:
             return pgettext("duty file", "Deferred")
         if self.participation not in {Participation.ACTIVE, Participation.WITHDRAWN}:
@@ -174,7 +136,7 @@ class FileYear:
     @property
     def open_problems(self) -> list[tuple[str, str]]:
         """Return each problem that is still open, with the code of its item; an imported one has none."""
-        earlier = [(self.imported.problem, "")] if self.imported and self.imported.has_open_problem else []
+        earlier = [(prior.problem, "") for prior in self.imported_problems if prior.has_open_problem]
         return [*earlier, *((outstanding_problem(item), item.code) for item in self.items if item.is_outstanding)]
 
     @property
@@ -192,10 +154,8 @@ class FileYear:
                 for year, problem, _code in still_open
             )
             return Summary(words, _("%(count)s still open") % {"count": len(still_open)}, "wait")
-        if self.imported and self.imported.problem and not self.items:
-            if self.imported.has_dropped_problem:
-                return Summary(self.imported.problem, _("Items discontinued: %(count)s") % {"count": 1})
-            return Summary(self.imported.problem, _("Items completed: %(count)s") % {"count": 1}, "ok")
+        if self.imported_problems and not self.items:
+            return _settled(self.imported_problems)
         if not self.items:
             return Summary("—")
         words = self.items[0].problem
@@ -238,6 +198,51 @@ class FileYear:
             notes = join_clauses(filter(None, (part, self.handled.get(title))))
             told.append(_("%(title)s (%(state)s)") % {"title": title, "state": notes} if notes else title)
         return told
+
+
+def _settled(problems: Sequence[PriorReport]) -> Summary:
+    """Return how the imported problems of a year ended."""
+    dropped = sum(prior.has_dropped_problem for prior in problems)
+    ends = {_("Items completed: %(count)s"): len(problems) - dropped, _("Items discontinued: %(count)s"): dropped}
+    said = join_words(end % {"count": count} for end, count in ends.items() if count)
+    return Summary(join_clauses(prior.problem for prior in problems), said, "" if dropped else "ok")
+
+
+def grade_of(report: Report) -> str:
+    return report.outcome.grade if report.outcome else ""
+
+
+def votes_of(report: Report) -> list[tuple[str, int]]:
+    """Return the votes that the reader may see. Those of a file include its abstentions and invalid votes."""
+    outcome = report.outcome
+    if outcome is None:
+        return []
+    others = () if report.origin == Origin.HELD else ((ABSTAINED, outcome.abstained), (INVALID, outcome.invalid))
+    return [*outcome.votes, *((heading, count) for heading, count in others if count)]
+
+
+def votes_without_grade(report: Report) -> list[str]:
+    """Return the votes in words, grade by grade, of a report that has no overall grade to tell it by."""
+    if grade_of(report):
+        return []
+    return [_votes_in_words([(grade, count)]) for grade, count in votes_of(report) if count]
+
+
+def _report_in_words(report: Report) -> str:
+    """Return the day and the votes of a report, and where they come from, as far as the reader may see them."""
+    day, votes = date_format(report.day) if report.day and report.outcome else "", _votes_in_words(votes_of(report))
+    if result := result_of(report):
+        valid = ngettext("%(count)s valid ballot", "%(count)s valid ballots", result.valid) % {"count": result.valid}
+        facts = [day, valid, votes, result.tally.way if result.tally else ""]
+    elif report.office:
+        facts = [_("Reported by %(office)s") % {"office": report.office}, day, votes]
+    elif report.is_listed:
+        count = report.outcome.voters if report.outcome else None
+        voters = _("Voters: %(count)s") % {"count": count} if count else ""
+        facts = [day, voters, votes, _("Imported from the office's list")]
+    else:
+        facts = []
+    return " · ".join(filter(None, facts))
 
 
 def outstanding_problem(item: Item) -> str:

@@ -1,37 +1,29 @@
 """Deputies' years, for the duty file and the term's table: report, result, problems, attendance, points, appraisal."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any, NamedTuple
 
-from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet, Subquery
-from django.db.models.functions import Coalesce
+from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.base.core.wording import join_clauses
-from evaluation.base.roster.hooks import REPORTS_ELSEWHERE
-from evaluation.base.roster.models import Mandate, Membership, PriorReport, Term
-from evaluation.base.roster.queries.visible import result_is_readable
+from evaluation.base.roster.models import Mandate, Membership, Term
 from evaluation.base.roster.seats.holding import end_of, start_of
 from evaluation.base.roster.seats.levels import OWN_LEVEL
 from evaluation.base.roster.seats.own_terms import OwnTerm, Service, report_years, services
-from evaluation.base.roster.seats.reported import ReportElsewhere
-from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.states import MeetingState
+from evaluation.base.roster.seats.reported import Origin, Report, reports_of, years_covered
 from evaluation.cycle.opinion.queries import problems_put_off
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.plan.papers.days import day_of
-from evaluation.cycle.plan.queries import has_reported
-from evaluation.cycle.plan.states import IN_FORCE, Participation, PlanState, Stage
+from evaluation.cycle.plan.states import IN_FORCE, Participation, Stage
 from evaluation.cycle.plan.steps import with_step
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.problems.courses import first_years, latest_of
 from evaluation.cycle.rectification.queries import visible_to as items_visible_to
 from evaluation.cycle.rectification.queries import with_disputes
-from evaluation.cycle.result.queries import visible_to as results_visible_to
 from evaluation.outcomes.appraisal.models import Commendation, YearOutcome
 from evaluation.outcomes.appraisal.presenters.file_year import FileYear, outstanding_problem
 from evaluation.outcomes.appraisal.queries import has_left
@@ -49,27 +41,37 @@ class _Seat(NamedTuple):
     level: str
 
 
+class TermYears(NamedTuple):
+    """By mandate ID: what a reader may see of each year, and the years that count for coverage."""
+
+    told: dict[int, dict[int, FileYear]]
+    reported: dict[int, set[int]]
+
+
 def years_of(
     mandates: Sequence[Mandate],
     reader: Membership,
     *,
     left_out: bool = True,
     served: Mapping[int, Service] | None = None,
-) -> dict[int, dict[int, FileYear]]:
-    """Return mandate ID → year → what this reader may see of it, from the mandate's first year to its last or today's.
+) -> TermYears:
+    """Return the years of these mandates, each from its first year to its last or today's.
 
     The mandates are of one term, one for each person. The number of queries does not depend on how many they are.
     `left_out`: also find the years whose plan does not have the deputy, which costs a query.
     `served`: their `services`, if the caller has read them.
     """
     years = _Years(mandates, reader, served)
+    reports = reports_of(list(years.seats), reader)
     if mandates:
         years.add_points()
         years.add_honours()
+        years.add_reports(reports)
         years.add_assessments(left_out=left_out)
-        years.add_imported()
         years.name_former_terms()
-    return {mandate.pk: years.by_deputy[mandate.deputy_id] for mandate in mandates}
+    rows = ((row.mandate_id, row.year) for report in reports for row in report.rows)
+    told = {mandate.pk: years.by_deputy[mandate.deputy_id] for mandate in mandates}
+    return TermYears(told, years_covered(rows, years.served))
 
 
 def marginal_years(term: Term | OwnTerm) -> set[int]:
@@ -148,19 +150,6 @@ class _Years:
                 for told in self.by_deputy[seat.deputy].values():
                     told.has_other_seat = True
 
-    def _year(self, seat: _Seat, year: int) -> FileYear | None:
-        """Return the year in which a report made in this seat is told, if any.
-
-        A deputy who was elected again reports once in the year of the change, and both terms tell of it.
-        """
-        own, told = self.mandates[seat.deputy], self.by_deputy[seat.deputy].get(year)
-        if seat.term_number == own.term.number:
-            return told
-        if told is None or told.reports or not self._has_level_in_both(seat):
-            return None
-        told.other_term = seat.term_number
-        return told
-
     def _is_of_other_term(self, seat: _Seat) -> bool:
         return seat.term_number != self.mandates[seat.deputy].term.number
 
@@ -216,6 +205,33 @@ class _Years:
             if not self._is_of_other_term(seat) and (told := self.by_deputy[seat.deputy].get(year)):
                 told.honour = _("Outstanding deputy") if decided_by else _("Commended in the annual appraisal")
 
+    def add_reports(self, reports: Sequence[Report]) -> None:
+        """A deputy who was elected again reports once in the year of the change, and both terms tell of it."""
+        for report in sorted(reports, key=self._was_in_other_term):
+            seat, is_foreign = self.seats[report.mandate_id], self._was_in_other_term(report)
+            self._add_imported_problems(report)
+            told = self.by_deputy[report.deputy_id].get(report.year)
+            if told is None or (is_foreign and not self._has_level_in_both(seat)):
+                continue
+            if is_foreign and told.reports and not told.other_term:
+                continue
+            told.other_term = seat.term_number if is_foreign else 0
+            told.reports.append(report)
+
+    def _was_in_other_term(self, report: Report) -> bool:
+        return all(self._is_of_other_term(self.seats[row.mandate_id]) for row in report.rows)
+
+    def _add_imported_problems(self, report: Report) -> None:
+        """Of another term's problems only the open ones are told."""
+        for row in report.rows:
+            if row.origin != Origin.IMPORTED or row.outcome is None or not (prior := row.outcome.record).problem:
+                continue
+            seat = self.seats[row.mandate_id]
+            if prior.has_open_problem and (heir := self._heir(seat)):
+                heir.inherited.append((prior.year, prior.problem, ""))
+            elif not self._is_of_other_term(seat) and (told := self.by_deputy[seat.deputy].get(prior.year)):
+                told.imported_problems.append(prior)
+
     def add_assessments(self, *, left_out: bool) -> None:
         congress_id = next(iter(self.mandates.values())).term.congress_id
         years = {year for own in self.by_deputy.values() for year in own}
@@ -225,26 +241,11 @@ class _Years:
             Q(mandate__in=self.seats) | Q(mandate=None, plan__in=[plan.pk for plan in plans]), plan__state__in=IN_FORCE
         )
         rectifies = ExpressionWrapper(with_step(Stage.RECTIFICATION), BooleanField())
-        reported = ExpressionWrapper(has_reported() | ~Q(plan__state=PlanState.RUNNING), BooleanField())
-        rows = (
-            listed.annotate(rectifies=rectifies, reported=reported)
-            .order_by("pk")
-            .values_list(
-                "pk",
-                "code",
-                "name",
-                "participation",
-                "result",
-                "rectifies",
-                "plan__year",
-                "reported",
-                "mandate",
-                named=True,
-            )
-        )
+        rows = listed.annotate(rectifies=rectifies).order_by("pk")
+        named = rows.values_list("pk", "name", "participation", "rectifies", "plan__year", "mandate", named=True)
         typed: dict[int, set[str]] = defaultdict(set)  # a name that is not tied to the roster may be a deputy's
         of_seats = []
-        for row in rows:
+        for row in named:
             if row.mandate:
                 of_seats.append((self.seats[row.mandate], row))
             else:
@@ -252,81 +253,42 @@ class _Years:
         for year in {plan.year for plan in plans if plan.is_year}:  # only a year's plan leaves anybody out
             for deputy, own in self.by_deputy.items():
                 if year in own and self.mandates[deputy].deputy.name not in typed[year]:
-                    own[year].reports = False
-        told_in: dict[int, tuple[FileYear, str]] = {}
-        for seat, row in sorted(of_seats, key=lambda pair: self._is_of_other_term(pair[0])):
-            is_heard = row.participation == Participation.ACTIVE and bool(row.reported)
-            if (is_heard or not self._is_of_other_term(seat)) and (told := self._year(seat, row.plan__year)):
-                told_in[row.pk] = told, row.code
-                told.reports = told.reports or is_heard
+                    own[year].is_known = True
+        told_in: dict[int, FileYear] = {}
+        for seat, row in of_seats:
+            if not self._is_of_other_term(seat) and (told := self.by_deputy[seat.deputy].get(row.plan__year)):
+                told_in[row.pk] = told
+                told.is_known = True
                 told.rectifies |= row.rectifies
                 if told.participation != Participation.ACTIVE:
                     told.participation = row.participation
         heirs = {row.pk: (heir, row.plan__year) for seat, row in of_seats if (heir := self._heir(seat))}
         if told_in or heirs:
-            self._add_outcomes(told_in, heirs)
-        self._add_put_off(
-            {pk: told for pk, (told, _code) in told_in.items() if told.participation != Participation.ACTIVE}
-        )
+            self._add_items(told_in, heirs)
+        self._add_put_off({pk: told for pk, told in told_in.items() if told.participation != Participation.ACTIVE})
 
     def _add_put_off(self, absent: dict[int, FileYear]) -> None:
         if absent:
             for pk in problems_put_off(self.reader).filter(assessment__in=absent).values_list("assessment", flat=True):
                 absent[pk].put_off += 1
 
-    def _add_outcomes(self, told_in: dict[int, tuple[FileYear, str]], heirs: dict[int, tuple[FileYear, int]]) -> None:
-        """Add results and items by assessment ID. Of another term's problems only the open ones are told."""
-        held = Meeting.objects.filter(deputies__assessment=OuterRef("assessment"), adds_to=None)
-        last_held = held.exclude(state=MeetingState.CANCELLED).order_by("-starts_at").values("starts_at")[:1]
-        results = results_visible_to(self.reader).select_related(None).filter(assessment__in=told_in)
-        results = results.annotate(heard_at=Coalesce("tally__meeting__starts_at", Subquery(last_held)))
-        for result in results.select_related("tally").defer("rule_text", "warnings", "feedback_text"):
-            told, code = told_in[result.assessment_id]
-            if told.reports:
-                told.result, told.assessment_code = result, code
-                told.heard_on = day_of(vars(result)["heard_at"])
+    def _add_items(self, told_in: dict[int, FileYear], heirs: dict[int, tuple[FileYear, int]]) -> None:
+        """Add rectification items by assessment ID. Of another term's problems only the open ones are told."""
         items = items_visible_to(self.reader).select_related(None).filter(assessment__in={*told_in, *heirs})
         listed = list(with_disputes(items, self.reader).order_by("pk"))
-        of_term = [
-            item for item in listed if item.assessment_id in heirs or not told_in[item.assessment_id][0].other_term
-        ]
-        gone_on = _open_beyond(of_term, self.reader)
+        gone_on = _open_beyond(listed, self.reader)
         raised_in = first_years([item for item in listed if item.is_outstanding or item.pk in gone_on])
         for item in listed:
             if item.assessment_id in heirs:
                 heir, year = heirs[item.assessment_id]
                 if item.is_outstanding:
                     heir.inherited.append((raised_in.get(item.code, year), outstanding_problem(item), item.code))
-            elif not (told := told_in[item.assessment_id][0]).other_term:
+            else:
+                told = told_in[item.assessment_id]
                 told.items.append(item)
                 told.raised_in = raised_in
                 if item.pk in gone_on:
                     told.inherited.append((raised_in.get(item.code, told.year), gone_on[item.pk], item.code))
-
-    def add_imported(self) -> None:
-        """Add the reports that came in files: the office's own list, a roster, a lower office's return."""
-        seats = self.seats
-        for mandate, report in self._returned([pk for pk, seat in seats.items() if not self._is_of_other_term(seat)]):
-            if told := self._year(seats[mandate], report.year):
-                told.reports, told.other_term = True, 0
-                told.elsewhere.append(report)
-        priors = PriorReport.objects.filter(mandate__in=seats).annotate(is_readable=result_is_readable(self.reader))
-        for prior in sorted(priors, key=lambda prior: self._is_of_other_term(seats[prior.mandate_id])):
-            if prior.is_readable and prior.has_open_problem and (heir := self._heir(seats[prior.mandate_id])):
-                heir.inherited.append((prior.year, prior.problem, ""))
-            if told := self._year(seats[prior.mandate_id], prior.year):
-                told.reports = True
-                if self._is_of_other_term(seats[prior.mandate_id]):
-                    prior.problem = ""
-                elif told.other_term:
-                    told.other_term, told.result = 0, None
-                if prior.is_listed:
-                    told.imported = prior if prior.is_readable else PriorReport(year=prior.year)
-
-    def _returned(self, seats: list[int]) -> Iterator[tuple[int, ReportElsewhere]]:
-        mandates = Mandate.objects.filter(pk__in=seats)
-        for source in REPORTS_ELSEWHERE.values():
-            yield from source(mandates, self.reader)
 
 
 def _open_beyond(items: Sequence[Item], reader: Membership) -> dict[int, str]:

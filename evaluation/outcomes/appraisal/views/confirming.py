@@ -177,7 +177,7 @@ def _row(request: MemberRequest, code: str, number: int) -> DeputyAppraisal:
 
 
 def _context(request: MemberRequest, row: DeputyAppraisal) -> dict[str, object]:
-    by, page = request.membership, RowPage(row)
+    by, page = request.membership, RowPage(row, request.membership)
     context: dict[str, object] = {"page": page, "is_own": by.role == Role.DEPUTY}
     if allowed(by, EXEMPT, row):
         exemption = ExemptionForm(initial={"is_exempt": bool(row.exempt), "reason": row.exempt})

@@ -15,8 +15,8 @@ from evaluation.base.roster.states import Level
 from evaluation.cycle.archive.papers.who_reported import knows_the_term
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.plan.selection.proposal import heard_in_rounds
 from evaluation.cycle.plan.states import Delivery
+from evaluation.cycle.result.held_reports import held_reports
 from evaluation.outcomes.figures.models import ReturnedDeputy
 from evaluation.outcomes.figures.returns.contents import LevelFigures
 
@@ -96,7 +96,8 @@ def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = (
     successors = _successors(left, held)
     seat_of = {row.pk: (row.deputy, row.level) for row in held if row.pk not in successors}
     mandates = mandates.exclude(pk__in=successors)
-    first_year = dict(heard_in_rounds(mandates).order_by("-plan__year"))
+    held_here = held_reports().filter(mandate__in=mandates).order_by("-report_year")
+    first_year = dict(held_here.values_list("mandate", "report_year"))
     on_roster = list(PriorReport.objects.filter(mandate__in=mandates, year__lte=year).values_list("mandate", "year"))
     here = {pk for pk, first in first_year.items() if first <= year}
     heard = here | {pk for pk, _year in on_roster}

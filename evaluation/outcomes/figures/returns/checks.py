@@ -77,19 +77,24 @@ def too_few_grades(total: UnnamedTotal) -> str:
     return said + _("The grades of the others count as unknown.")
 
 
+def grade_due(rule: GradingRule, votes: Mapping[str, int], voters: int | None, abstained: int, uncounted: int) -> str:
+    """Return the grade that the rule gives for a file's votes, or nothing if the file lacks what the rule needs."""
+    marks = sum(votes.values())
+    bases: dict[Base, int] = {"marks": marks, "valid": marks + abstained}
+    bases |= {"present": voters} if voters else {}
+    bases |= {} if uncounted else {"returned": bases["valid"]}
+    try:
+        return grade(votes, bases, rule).grade if marks else ""
+    except CountsMismatchError:
+        return ""
+
+
 def grades_against(rule: GradingRule, contents: Contents) -> Iterator[str]:
     """Name each grade that the rule does not give for its votes. A row that lacks the rule's base is passed over."""
     words = _("%(name)s is graded “%(sent)s”, but the plan sent down gives “%(due)s”. Ask the office that sent it.")
     for row in contents.named:
-        marks = sum(dict(row.votes).values())
-        bases: dict[Base, int] = {"marks": marks, "valid": marks + (row.abstained or 0)}
-        bases |= {"present": row.voters} if row.voters else {}
-        bases |= {} if row.uncounted else {"returned": bases["valid"]}
-        try:
-            due = grade(dict(row.votes), bases, rule).grade
-        except CountsMismatchError:
-            continue
-        if marks and due and row.grade not in {"", due}:
+        due = grade_due(rule, dict(row.votes), row.voters, row.abstained or 0, row.uncounted)
+        if due and row.grade not in {"", due}:
             yield words % {"name": row.name, "sent": row.grade, "due": due}
 
 

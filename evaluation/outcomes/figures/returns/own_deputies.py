@@ -1,7 +1,7 @@
 """The named rows of returns that are, or may be, about the receiving congress's own deputies."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
 
@@ -11,9 +11,7 @@ from documents.names import bare_key, unmarked
 from evaluation.base.roster.lower_offices import place_of
 from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.base.roster.queries.people import deputies_behind
-from evaluation.base.roster.queries.visible import result_is_readable
 from evaluation.base.roster.seats.holding import holds_seat
-from evaluation.base.roster.seats.reported import Mandates, ReportElsewhere
 from evaluation.base.roster.states import Level
 from evaluation.cycle.archive.errors import OwnReturnedResult
 from evaluation.cycle.archive.papers.names_upward import levels_above
@@ -168,10 +166,6 @@ def _proposed(namesakes: Sequence[Mandate], result: NamedResult) -> Mandate | No
     return near[0] if len(near) == 1 else None
 
 
-def _confirmed() -> QuerySet[ReturnedDeputy]:
-    return ReturnedDeputy.objects.filter(office_return__replaced_at=None)
-
-
 def take_roster_levels(returns: Sequence[OfficeReturn], answers: Iterable[tuple[int, int, str | None]]) -> None:
     """Read each confirmed row at its seat's level; nothing is saved. `answers`: return, position and level.
 
@@ -225,21 +219,6 @@ def roster_names(returns: Sequence[OfficeReturn]) -> dict[int, dict[NamedResult,
     for pk, position, name in answers.values_list("office_return", "position", "mandate__deputy__name"):
         names[pk][rows[pk][position]] = unmarked(name)
     return names
-
-
-def years_returned(mandates: Mandates) -> QuerySet[ReturnedDeputy, tuple[int, int]]:
-    """Return mandate ID and year of each report that a lower office has returned."""
-    return _confirmed().filter(mandate__in=mandates).values_list("mandate", "office_return__year")
-
-
-def returned_about(mandates: Mandates, reader: Membership) -> Iterator[tuple[int, ReportElsewhere]]:
-    """Yield the reports that lower offices returned about these mandates, for the duty file and the term's table."""
-    rows = _confirmed().filter(mandate__in=mandates).annotate(is_readable=result_is_readable(reader))
-    for row in rows.prefetch_related("office_return"):
-        contents = row.office_return.contents
-        result = contents.named[row.position]
-        shown = (result.grade, result.votes) if row.is_readable else ("", ())
-        yield row.mandate_id or 0, ReportElsewhere(contents.year, contents.office, *shown)
 
 
 def rows_about(reader: Membership, returns: Sequence[OfficeReturn], *, bare_too: bool = False) -> dict[int, set[int]]:

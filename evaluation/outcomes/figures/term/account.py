@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
-from django.db.models import Q, Value, prefetch_related_objects
+from django.db.models import Q, Value
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -18,14 +18,20 @@ from evaluation.base.roster.presenters.composition import Line, Part, per_cent
 from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.seats.levels import one_each
 from evaluation.base.roster.seats.own_terms import OwnTerm, OwnTerms, Service, services
-from evaluation.base.roster.seats.reported import years_in_service
+from evaluation.base.roster.seats.reported import Report, years_in_service
 from evaluation.base.roster.states import Level
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.selection.matching import names_by_plan, untied_results
 from evaluation.cycle.plan.selection.reporting_again import plans_with_the_rule, years_to_repeat
 from evaluation.cycle.rectification.states import ItemState
 from evaluation.outcomes.appraisal.models import Commendation, YearOutcome
-from evaluation.outcomes.appraisal.presenters.file_year import FileYear, dated_problem, put_off_in_words
+from evaluation.outcomes.appraisal.presenters.file_year import (
+    FileYear,
+    dated_problem,
+    grade_of,
+    put_off_in_words,
+    votes_without_grade,
+)
 from evaluation.outcomes.appraisal.presenters.term_years import marginal_years, scores_of, service_of, years_of
 from evaluation.outcomes.appraisal.queries import has_left
 from evaluation.outcomes.points.queries import years_touched
@@ -66,9 +72,9 @@ class DeputyTerm:
 
     @property
     def times_reported(self) -> int:
-        """One for each year, and more where a year that is filled in has reports at several offices."""
-        further = (len(told.elsewhere) + bool(told.result) - 1 for told in self.years.values() if told.elsewhere)
-        return len(self.reported) + sum(further)
+        """One for each year, and more where a year that is filled in has several."""
+        filled = (told for year, told in self.years.items() if year in self.reported)
+        return len(self.reported) + sum(len(told.reports[1:]) for told in filled)
 
     @property
     def order_by_year(self) -> dict[str, tuple[bool, str, float]]:
@@ -107,28 +113,38 @@ class DeputyTerm:
         told = self.years.get(year)
         if told is None or not (outcome := told.outcome):
             return "—" if told else _("Not in office")
-        outcome, origin = outcome + mark_of(told), origin_of(told)
-        words = _("%(outcome)s (%(origin)s)") % {"outcome": outcome, "origin": origin} if origin else outcome
-        return "\n".join([words, *told.votes_without_grade, *self.notes_in(year)])
+        lines = [line for report in told.reports for line in _lines_of(report, told)]
+        return "\n".join([*(lines or [outcome]), *self.notes_in(year)])
 
     def notes_in(self, year: int) -> list[str]:
         """Return the order to report again that the year's result brought, and how many problems were discontinued."""
         told = self.years[year]
         ended = sum(item.state == ItemState.ENDED for item in told.items)
-        ended += bool(told.imported and told.imported.problem and told.imported.has_dropped_problem)
+        ended += sum(prior.has_dropped_problem for prior in told.imported_problems)
         notes = [_("Must report again the next year")] if year in self.repeats else []
         notes += filter(None, [put_off_in_words(told.put_off)])
         return [*notes, _("Items discontinued: %(count)s") % {"count": ended}] if ended else notes
 
 
-def origin_of(year: FileYear) -> str:
-    if year.elsewhere and not (year.result or year.other_term):
-        return _("Reported by %(office)s") % {"office": year.elsewhere[-1].office}
+def marked_outcome(report: Report) -> str:
+    """Return a report's grade, or that it was made, with the mark of the office's own list."""
+    return (grade_of(report) or _("Reported that year")) + FROM_A_LIST * report.is_listed
+
+
+def origin_of(report: Report, year: FileYear) -> str:
+    if report.office and not year.other_term:
+        return _("Reported by %(office)s") % {"office": report.office}
     return year.seat_note
 
 
-def mark_of(year: FileYear) -> str:
-    return FROM_A_LIST if year.imported and not (year.result or year.elsewhere) else ""
+def _lines_of(report: Report, year: FileYear) -> list[str]:
+    outcome, origin = marked_outcome(report), origin_of(report, year)
+    words = _("%(outcome)s (%(origin)s)") % {"outcome": outcome, "origin": origin} if origin else outcome
+    return [words, *votes_without_grade(report)]
+
+
+def _shows_result(report: Report) -> bool:
+    return report.is_rated and report.outcome is not None
 
 
 def _in_terms(own_terms: Mapping[str, OwnTerm]) -> Q:
@@ -224,13 +240,11 @@ class TermAccount:
         empty = [row for row in rows if not row.years]
         for row in empty:
             row.mandate.deputy.congress = self.reader.congress
-        years = years_of([row.mandate for row in empty], self.reader, left_out=False, served=self._served)
+        years = years_of([row.mandate for row in empty], self.reader, left_out=False, served=self._served).told
         for row in empty:
             row.years = years[row.mandate.pk]
-            shown = (year for year, told in row.years.items() if told.result or told.grade or told.votes_without_grade)
+            shown = (year for year, told in row.years.items() if any(map(_shows_result, told.reports)))
             row.repeats = {year for year in shown if (row.mandate.deputy_id, year) in self._repeated}
-        ungraded = [told.result for row in empty for told in row.years.values() if told.result and not told.grade]
-        prefetch_related_objects(ungraded, "grades")
 
     @cached_property
     def _repeated(self) -> set[tuple[int, int]]:

@@ -1,13 +1,14 @@
 """The columns of an office's list of earlier reports: a row for each report, or columns for each year. Pure."""
 
 import re
+from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 from zlib import crc32
 
 from evaluation.base.table_reader.cells import NOTHING, in_digits, squeezed
 from evaluation.base.table_reader.days import in_year, may_lack_nought, read_first_date
-from evaluation.base.table_reader.findings import SkippedRow
+from evaluation.base.table_reader.findings import Findings, SkippedRow
 from evaluation.base.table_reader.headers import FIELDS, SEARCHED_LINES, plain_word
 from evaluation.base.table_reader.layouts import POSTS, Column, Layout, read_number, read_text, read_yes
 from evaluation.base.table_reader.namesakes import WHEREABOUTS
@@ -18,6 +19,7 @@ from evaluation.outcomes.appraisal.sheets.year_columns import YEAR_OF_HEADING, y
 
 REPORTED, NOT_REPORTED, DONE, OPEN = "已述职", "未述职", "已完成", "未完成"
 MOST_VOTERS = 100_000
+PROGRESS = "（原表整改情况："  # follows an open problem, before the list's words on its state
 _GRADE = r"(?:非常|基本|比较|较|很|不太?|未)?(?:满意|称职|合格|通过|好)|优秀?|良好?|一般|中|较?差"
 _NO_REPORT = (
     r"[尚暂]?未(?:述职?|安排|参加|评议?|当选|任职)|不述职|[待拟]述职|(?:延期|暂缓)(?:述职)?|请假|缺席"
@@ -82,7 +84,7 @@ def _with_progress(problem: str, state: object) -> str:
     text = squeezed(state).rstrip("。")
     if re.fullmatch(_ONLY_OPEN, text) or read_yes(text) is False:
         return problem
-    return f"{problem.rstrip('。')}（原表整改情况：{read_text(state)}）"
+    return f"{problem.rstrip('。')}{PROGRESS}{read_text(state)}）"
 
 
 def _vote_cells(reader: ListReader, record: Record) -> dict[str, str]:
@@ -106,20 +108,32 @@ def _votes_field(word: str) -> str:
     return f"votes_{crc32(word.encode())}"
 
 
+def field_of_grade(grade: str) -> str:
+    """Return the field under which the stored votes for a grade complete a row."""
+    return f"votes for {grade}"
+
+
+def _grade_of_heading(word: str) -> str:
+    return re.sub(r"[(（].*|得?票数?$|人数$", "", word)[:20]
+
+
 def _votes(reader: ListReader, record: Record) -> tuple[Votes, ...]:
     """Read the votes. Words in a row without a figure or a grade, such as 缺席, are left to `_has_reported`."""
     votes, cells = [], _vote_cells(reader, record)
     is_counted = any(map(_count, cells.values()))
     for word, text in cells.items():
         if (count := _count(text)) is not None:
-            votes.append(Votes(re.sub(r"[(（].*|得?票数?$|人数$", "", word)[:20], count))
+            votes.append(Votes(_grade_of_heading(word), count))
         elif is_counted or record.values["grade"] not in {"", NOT_REPORTED}:
             reader.findings.error("count_unreadable", record.row, word, value=text[:40], field=_votes_field(word))
-    cast, voters = sum(each.number for each in votes), record.values["voters"]
-    if isinstance(voters, int) and cast > voters:
-        word = reader.header.word("voters")
-        reader.findings.error("votes_exceed", record.row, word, votes=cast, voters=voters, field="voters")
+    refuse_excess(reader.findings, record, sum(each.number for each in votes), reader.header.word("voters"))
     return tuple(votes)
+
+
+def refuse_excess(findings: Findings, record: Record, cast: int, word: str) -> None:
+    """Give the row an error if it has more votes than voters. `word` heads the column of the voters."""
+    if isinstance(voters := record.values["voters"], int) and cast > voters:
+        findings.error("votes_exceed", record.row, word, votes=cast, voters=voters, field="voters")
 
 
 def _settle_day(reader: ListReader, record: Record) -> None:
@@ -213,9 +227,21 @@ def _has_reported(reader: ListReader, record: Record) -> bool | None:
     return None
 
 
+def _settle_problem(reader: ListReader, record: Record) -> None:
+    """Give an open problem the list's words on its state. Words that stand in for a problem are not the row's own."""
+    values, state = record.values, reader.line_of(record).cells.get("state")
+    if not values["problem"]:
+        reader.findings.assumed.add((record.row, "problem"))
+    elif not squeezed(state):
+        reader.findings.warn("problem_stays_open", record.row, reader.header.word("problem"))
+    if values["state"] == OPEN:
+        values["problem"] = _with_progress(str(values["problem"] or "表中未写明具体问题"), state)
+
+
 def _complete(reader: ListReader) -> None:
     """Read what depends on several cells, and leave out the rows of those who did not report."""
     reports = []
+    grades = frozenset(field_of_grade(_grade_of_heading(word)) for word, key in reader.fields.items() if key == "votes")
     for record in reader.records:
         values, cells = record.values, reader.line_of(record).cells
         _settle_day(reader, record)
@@ -237,13 +263,11 @@ def _complete(reader: ListReader) -> None:
             continue
         elif not has_year:
             reader.findings.error("value_missing", record.row, reader.header.word("year") or "年度", field="year")
-        if values["problem"] and not squeezed(cells.get("state")):
-            reader.findings.warn("problem_stays_open", record.row, reader.header.word("problem"))
-        if values["state"] == OPEN:
-            values["problem"] = _with_progress(str(values["problem"] or "表中未写明具体问题"), cells.get("state"))
+        _settle_problem(reader, record)
         if values["grade"] == REPORTED:
             values["grade"] = ""
-        reports.append(record)
+        values["occasion"] = values["day"] or ""  # the rows without a day are one report
+        reports.append(replace(record, columns=grades))
     reader.records = reports
 
 
@@ -303,7 +327,7 @@ REPORTS = Layout(
         ),
     ),
     one_of=("year", "day", "grade", "votes"),
-    unique=("name", "year"),
+    unique=("name", "year", "occasion"),
     passed_over=f"{POSTS}|{WHEREABOUTS}|率$",
     rearrange=_rearrange,
     complete=_complete,

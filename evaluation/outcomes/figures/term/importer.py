@@ -1,6 +1,9 @@
 """Importing the office's list of earlier reports."""
 
 import re
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
 from django.urls import reverse
@@ -9,6 +12,7 @@ from django.utils.translation import gettext_lazy
 
 from evaluation.base.roster.importing.differences import Row
 from evaluation.base.roster.importing.importer import Saved
+from evaluation.base.roster.importing.on_record import OnRecord, completed
 from evaluation.base.roster.importing.replacing import CHANGED_BY_HAND, History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Membership, PriorReport, TableImport
 from evaluation.base.roster.saving.undoing import (
@@ -22,12 +26,13 @@ from evaluation.base.roster.saving.undoing import (
 )
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Reading, read_records
-from evaluation.outcomes.figures.term.actions import LISTED, import_reports, reports_in
+from evaluation.outcomes.figures.term.actions import SAVED, import_reports
 from evaluation.outcomes.figures.term.columns import DONE, OPEN, REPORTS, Votes
 from evaluation.outcomes.figures.term.former_deputies import take_in, take_out
+from evaluation.outcomes.figures.term.report_list import CORRECTS, ReportList
+from evaluation.outcomes.figures.term.stored_values import values_of
 from evaluation.outcomes.figures.term.transitions import IMPORT_REPORTS
 
-_SAVED = (*LISTED, "is_settled")
 _TAKEN_IN = "deputies"  # in an import's `undo`, beside the keys of its rows
 _OF_A_ROSTER = re.compile("性别|出生|电话|手机|民族|政治面貌|党派")
 
@@ -40,7 +45,6 @@ class ReportsImporter(ReplacingImporter):
         super().__init__(by, target)
         IMPORT_REPORTS.permit(by, by.congress)
         self.rows = PriorReport.objects.filter(mandate__term__congress=by.congress_id)
-        self._reports: list[PriorReport] = []
 
     @classmethod
     def recognises(cls, data: bytes) -> bool:
@@ -64,54 +68,78 @@ class ReportsImporter(ReplacingImporter):
         )
         return reverse("term_table", query={"term": latest} if latest else None)
 
-    def check(self, reading: Reading) -> None:
-        self._reports = reports_in(reading, self.by.congress)
+    def on_record(self, reading: Reading) -> Iterator[OnRecord]:
+        return ReportList(reading, self.by.congress).on_record()
 
-    def save(self, reading: Reading) -> Saved:  # noqa: ARG002 - `check` has read it
+    def check(self, reading: Reading) -> None:
+        ReportList(reading, self.by.congress).check()
+
+    def save(self, reading: Reading) -> Saved:
         self.lock()
-        before = snapshot(self.rows, _SAVED)
-        former = {report.mandate.deputy.name: report.mandate for report in self._reports if not report.mandate_id}
-        taken_in = {name: take_in(mandate, self.by) for name, mandate in former.items()}
-        for report in self._reports:
-            report.mandate = report.mandate if report.mandate_id else taken_in[report.mandate.deputy.name]
-        count = import_reports(congress=self.by.congress, reports=self._reports, by=self.by)
+        before = snapshot(self.rows, SAVED)
+        reports = [report for _record, report in ReportList(reading, self.by.congress).reports()]
+        taken_in = take_in(reports, self.by)
+        count = import_reports(congress=self.by.congress, reports=reports, by=self.by)
         message = _("Earlier reports imported: %(count)s.") % {"count": count}
-        undo = changes(before, snapshot(self.rows, _SAVED))
+        undo = changes(before, snapshot(self.rows, SAVED))
         if taken_in:
-            undo[_TAKEN_IN] = [mandate.deputy_id for mandate in taken_in.values()]
+            undo[_TAKEN_IN] = taken_in
         return Saved(message, undo or None)
 
-    def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:  # noqa: ARG002 - `check` has read it
+    def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:
         left = left_by((owner, removed_keys(done.removed, PriorReport), _changes(done)) for done, owner in history)
-        listed = [_row(report) for report in self._reports]
+        reports = ReportList(reading, self.by.congress).reports()
+        listed = [_row(report, record) for record, report in reports]
         keys, stored = {row.key for row in listed}, []
+        of_other_days = Counter(_seat_and_year(report) for _record, report in reports if not report.pk)
         for report in self.rows.filter(is_listed=True).select_related("mandate__deputy").order_by("pk"):
-            row = _row(report)
-            if known := left.get(str(report.pk)):
-                row.imported, row.source = known.imported, (report.pk, known.before)
-            if report.is_settled and row.key not in keys:
-                row.stays = str(CHANGED_BY_HAND)
+            known = left.get(str(report.pk))
+            row = _row(report, (report, known.before if known else None))
+            row.imported = known.imported if known else 0
+            if row.key not in keys:
+                of_other_days[_seat_and_year(report)] -= 1
+                is_corrected = of_other_days[_seat_and_year(report)] >= 0
+                row.stays = str(CHANGED_BY_HAND) if report.is_settled and not is_corrected else ""
             stored.append(row)
         return stored, listed
+
+    def check_replacement(self, replacement: Replacement) -> None:
+        """A report that comes in place of one of the same deputy and year corrects that one's day."""
+        reading, changed = replacement.reading, replacement.differences.changed
+        moved = {id(new.source): old.source[0] for old, new in changed if old.key != new.key}
+        if not moved:
+            return
+        for place, record in enumerate(reading.records):
+            if stored := moved.get(id(record)):
+                about = OnRecord(record, values_of(stored, record) | {CORRECTS: stored.pk})
+                reading.records[place] = completed(reading, about, replacing=True)
+        earlier = list(reading.findings.all)
+        corrections = [record for record in reading.records if CORRECTS in record.values]
+        corrected = ReportList(replace(reading, records=corrections), self.by.congress)
+        corrected.check()
+        added = reading.findings.all[len(earlier) :]
+        reading.findings.keep_only([*earlier, *(finding for finding in added if finding not in earlier)])
+        rows = {report.pk: _row(report, record) for record, report in corrected.reports()}
+        changed[:] = [(old, rows.get(old.source[0].pk, new)) for old, new in changed]
 
     def lock(self) -> None:
         IMPORT_REPORTS.lock(self.by, self.by.congress)
 
     def remove(self, replacement: Replacement, removal: Removal) -> None:
         """A year that the roster gave before the list did goes back to that."""
-        gone: dict[int, Any] = dict(row.source for row in replacement.differences.gone)
+        gone = {report.pk: before for report, before in (row.source for row in replacement.differences.gone)}
         removal.delete(self.rows.filter(pk__in=[pk for pk, before in gone.items() if before is None]))
         for pk, before in gone.items():
             if before is not None:
-                removal.update(self.rows.filter(pk=pk), **dict(zip(_SAVED, before, strict=True)))
+                removal.update(self.rows.filter(pk=pk), **dict(zip(SAVED, before, strict=True)))
 
     def check_undo(self, done: TableImport) -> None:
-        check_unchanged(self.rows, _SAVED, _changes(done))
+        check_unchanged(self.rows, SAVED, _changes(done))
 
     def undo(self, done: TableImport) -> None:
         self.lock()
         self.check_undo(done)
-        restore(self.rows, _SAVED, _changes(done))
+        restore(self.rows, SAVED, _changes(done))
         take_out(done.undo.get(_TAKEN_IN, ()), self.by)
 
 
@@ -119,10 +147,16 @@ def _changes(done: TableImport) -> dict[str, Any]:
     return {key: change for key, change in done.undo.items() if key != _TAKEN_IN}
 
 
-def _row(report: PriorReport) -> Row:
+def _seat_and_year(report: PriorReport) -> tuple[object, int]:
+    return report.mandate_id or report.mandate.deputy.name, report.year
+
+
+def _row(report: PriorReport, source: object) -> Row:
+    """`source` is the record of a row of the file, or a stored report with its values before any import."""
     votes = "、".join(str(Votes(*each)) for each in report.votes)
     state = (DONE if report.is_rectified else OPEN) if report.problem else ""
     cells = report.year, report.day or "", report.voters or "", votes, report.grade, report.problem, state
     name = report.mandate.deputy.distinct_name
     shown = ("终止整改" if report.is_dropped else DONE) if report.is_settled else state
-    return Row((report.mandate_id or name, report.year), cells, name, (*cells[:-1], shown))
+    key = report.pk or (_seat_and_year(report), report.day)
+    return Row(key, cells, name, (*cells[:-1], shown), source, alike=(_seat_and_year(report),))

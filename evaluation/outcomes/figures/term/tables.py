@@ -14,12 +14,14 @@ from django.utils.translation import gettext_lazy
 from documents.speaking import in_chinese
 from evaluation.base.core.tables import Column, Table
 from evaluation.base.core.wording import join_clauses
-from evaluation.outcomes.appraisal.presenters.file_year import FileYear, dated_problem
-from evaluation.outcomes.figures.term.account import DeputyTerm, TermAccount, mark_of, origin_of
+from evaluation.cycle.result.held_reports import result_of
+from evaluation.outcomes.appraisal.presenters.file_year import FileYear, dated_problem, votes_without_grade
+from evaluation.outcomes.figures.term.account import DeputyTerm, TermAccount, marked_outcome, origin_of
 from evaluation.outcomes.figures.term.papers import term_sheet
 
 _SHORT_NAME = 4  # signs; a longer one may have to break on a phone
 _BREAK = SafeString("<br>")
+_LINK = '<a href="{}">{}</a>'
 
 
 class _YearColumn(Column):
@@ -31,21 +33,30 @@ class _YearColumn(Column):
         told = record.years.get(self.year)
         if told is None:
             return record.report_in(self.year)
-        lines = [format_html('<a href="{}">{}</a>', *link) for link in self._links(record, told)]
+        links = [format_html(_LINK, *link) for link in self._links(record, told)]
         if not told.outcome:
-            return SafeString("<br>".join(["—", *lines]))
-        if origin := origin_of(told):
-            lines[0] += format_html(' <small class="soft nowrap">{}</small>', origin)
-        details = [format_html('<small class="nowrap">{}</small>', votes) for votes in told.votes_without_grade]
-        details += [format_html('<span class="state wait">{}</span>', note) for note in record.notes_in(self.year)]
-        lines[1:1] = details
-        return SafeString("<br>".join(lines))
+            return SafeString("<br>".join(["—", *links]))
+        notes = [format_html('<span class="state wait">{}</span>', note) for note in record.notes_in(self.year)]
+        return SafeString("<br>".join([*self._report_lines(record, told), *notes, *links]))
+
+    def _in_duty_file(self, record: DeputyTerm) -> str:
+        return f"{record.duty_file_address}#year-{self.year}"
+
+    def _report_lines(self, record: DeputyTerm, told: FileYear) -> Iterator[str]:
+        """Yield the lines of each of the year's reports, or what became of the one that was planned."""
+        if not told.reports:
+            yield format_html(_LINK, self._in_duty_file(record), told.outcome)
+        for report in told.reports:
+            result, origin = result_of(report), origin_of(report, told)
+            address = reverse("result", args=[result.assessment.code]) if result else self._in_duty_file(record)
+            link = format_html(_LINK, address, marked_outcome(report))
+            yield format_html('{} <small class="soft nowrap">{}</small>', link, origin) if origin else link
+            for votes in votes_without_grade(report):
+                yield format_html('<small class="nowrap">{}</small>', votes)
 
     def _links(self, record: DeputyTerm, told: FileYear) -> Iterator[tuple[str, str]]:
-        """Yield each fact of the year after the address of its ground."""
-        in_duty_file = f"{record.duty_file_address}#year-{self.year}"
-        if outcome := told.outcome and told.outcome + mark_of(told):
-            yield reverse("result", args=[told.assessment_code]) if told.result else in_duty_file, outcome
+        """Yield each further fact of the year after the address of its ground."""
+        in_duty_file = self._in_duty_file(record)
         if told.invited:
             yield in_duty_file, told.attended
         if told.points:

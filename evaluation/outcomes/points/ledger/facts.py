@@ -101,9 +101,11 @@ def done_in(
     first, last, counting = date(year, 1, 1), date(year, 12, 31), cache(rules.counting)
     lines = {line.code: line for line in (*rules.lines, OPENING)}
     apart = [pair for pair in _openings_and_refused(first, last, held) if pair[0].key not in without]
-    stored = (fact for fact in verified(congress, first, last, held) if fact.key not in without)
-    openings = (fact for fact, worthless in apart if not worthless)
-    counted = (*stored, *reports_given(year, held), *openings, *unsaved)
+    stored = [fact for fact in verified(congress, first, last, held) if fact.key not in without]
+    unsaved = list(unsaved)
+    openings = [fact for fact, worthless in apart if not worthless]
+    reports = reports_given(congress.pk, year, held, recorded=(*stored, *openings, *unsaved))
+    counted = (*stored, *reports, *openings, *unsaved)
     signers = _signers(congress, year) if any(AMONG_OTHERS in line.by_role for line in rules.lines) else {}
     years = {mandate: YearEntries([], {}) for mandate in mandates}
     second_hand: dict[int, dict[int, list[Entry]]] = defaultdict(lambda: defaultdict(list))

@@ -13,6 +13,8 @@ STAGES = (
     "meeting.close", "meeting.withdraw", "meeting.restore", "meeting.resume",
     "plan.cancel", "plan.restore", "plan.tie", "plan.untie", "plan.join", "plan.leave",
     "roster.add_deputy", "roster.import_roster", "succession.record_by_election",
+    "plan.finish", "archive.seal", "archive.take_back_upward", "figures.import_reports", "figures.confirm_deputies",
+    "figures.store_return", "figures.release_return", "figures.withdraw_return",
 )  # fmt: skip
 SCORED = Q(*(Q(action__startswith=stage) for stage in STAGES), _connector=Q.OR)
 

@@ -1,43 +1,59 @@
-"""A duty report (述职) that was given in this product counts without being claimed."""
+"""A duty report (述职) that is in the deputy's history counts without being claimed."""
 
 from collections.abc import Collection, Iterator
+from datetime import date
 
-from django.utils import timezone
-
-from evaluation.cycle.meeting.models import AgendaItem
-from evaluation.cycle.meeting.states import MeetingState
+from evaluation.base.roster.models import Mandate
+from evaluation.base.roster.seats.reported import Origin, Report, reports_of
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.plan.queries import has_reported
-from evaluation.cycle.plan.states import Participation, PlanState
-from evaluation.cycle.result.models import Result
-from evaluation.work.duty.kinds import Kind
+from evaluation.cycle.plan.states import IN_FORCE, Participation
+from evaluation.outcomes.points.models import MeetingsOnlyYear
+from evaluation.work.duty.kinds import OPENING_ITEM, Kind
 from evaluation.work.duty.queries import Fact
 
 REPORTED = "report"  # the origin of such a fact
 TITLE = "在述职评议会上述职"
+UNDATED = "当年已述职（未记录日期）"
 
 
 def reports_owed(year: int, mandates: Collection[int]) -> set[int]:
-    """The mandates whose turn it was to report in that year, and that have not."""
+    """Return the mandates whose turn it was to report in that year, and that have not."""
     chosen = Assessment.objects.filter(
-        plan__year=year, mandate__in=mandates, participation=Participation.ACTIVE, result=None
-    ).exclude(plan__state__in=(PlanState.DRAFT, PlanState.CANCELLED))
-    return set(chosen.exclude(pk__in=chosen.filter(has_reported())).values_list("mandate", flat=True))
+        plan__year=year, plan__state__in=IN_FORCE, mandate__in=mandates, participation=Participation.ACTIVE
+    )
+    due = dict(chosen.values_list("mandate", "mandate__deputy"))
+    seats = Mandate.objects.filter(deputy__in=due.values())
+    heard = {report.deputy_id for report in reports_of(seats, None, [year])}
+    return {mandate for mandate, deputy in due.items() if deputy not in heard}
 
 
-def reports_given(year: int, mandates: Collection[int]) -> Iterator[Fact]:
-    """One fact for each report whose meeting has ended or was counted, on the day of its first such meeting."""
-    theirs = {"assessment__mandate__in": mandates, "assessment__plan__year__range": (year - 1, year + 1)}
-    cancelled = {"assessment__plan__state": PlanState.CANCELLED}
-    results = Result.objects.filter(**theirs).exclude(**cancelled)
-    given = {row[0]: row[1:] for row in results.values_list("assessment", "assessment__mandate", "made_at")}
-    agendas = AgendaItem.objects.filter(**theirs, meeting__practice_of=None).exclude(**cancelled)
-    latest_first = agendas.exclude(meeting__state=MeetingState.CANCELLED).order_by("-meeting__starts_at")
-    for assessment, mandate, at, state, participation in latest_first.values_list(
-        "assessment", "assessment__mandate", "meeting__starts_at", "meeting__state", "assessment__participation"
-    ):
-        if assessment in given or (state == MeetingState.CLOSED and participation == Participation.ACTIVE):
-            given[assessment] = (mandate, at)
-    for assessment, (mandate, at) in given.items():
-        if (day := timezone.localdate(at)).year == year:
-            yield Fact(f"report:{assessment}", mandate, Kind.REPORT_TO_VOTERS, day, TITLE, origin=REPORTED)
+def reports_given(
+    congress_id: int, year: int, mandates: Collection[int], recorded: Collection[Fact] = ()
+) -> Iterator[Fact]:
+    """Yield a fact for each report that was made in these seats in the year: by its day, if it has one.
+
+    `recorded` are the year's duty records. A report without a day is the same as a record of a report, and an
+    imported total includes an imported report.
+    """
+    all_seats = Mandate.objects.filter(deputy__in=Mandate.objects.filter(pk__in=mandates).values("deputy"))
+    reports = reports_of(all_seats, None, range(year - 1, year + 2))
+    at_meetings = [row for report in reports for row in report.rows if row.first_day]
+    if reports != at_meetings and MeetingsOnlyYear.objects.filter(congress=congress_id, year=year).exists():
+        reports = at_meetings
+    asked = set(mandates)
+    with_record = {fact.mandate_id for fact in recorded if fact.kind == Kind.REPORT_TO_VOTERS}
+    with_total = {fact.mandate_id for fact in recorded if fact.item == OPENING_ITEM}
+    for report in reports:
+        day = report.first_day or report.day
+        is_of_year = (day.year if day else report.year) == year
+        is_recorded = day is None and report.mandate_id in with_record
+        is_in_total = report.origin == Origin.IMPORTED and report.mandate_id in with_total
+        if report.mandate_id in asked and is_of_year and not (is_recorded or is_in_total):
+            yield _fact(report, day)
+
+
+def _fact(report: Report, day: date | None) -> Fact:
+    """A report without a day counts from the start of its year."""
+    key = f"{REPORTED if report.origin == Origin.HELD else report.origin}:{report.row_id}"
+    counts_on, title = (day, TITLE) if day else (date(report.year, 1, 1), UNDATED)
+    return Fact(key, report.mandate_id, Kind.REPORT_TO_VOTERS, counts_on, title, origin=REPORTED)

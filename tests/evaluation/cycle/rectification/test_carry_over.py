@@ -76,7 +76,7 @@ def test_a_carried_problem_stays_of_the_year_in_which_it_was_raised(item: Item, 
         carry_over_items(assessments=[following], by=people.insider)
     add_item(assessment=following, problem="路灯不亮", by=people.insider)
     assert [own_year(people.town, year).figures.problems_raised for year in (2026, 2027, 2028)] == [1, 0, 1]
-    told = years_of([people.deputy_mandate], people.insider)[people.deputy_mandate.pk][2028]
+    told = years_of([people.deputy_mandate], people.insider).told[people.deputy_mandate.pk][2028]
     assert [(year, words) for year, words, _code in told.problems] == [(2026, "走访选民偏少"), (2028, "路灯不亮")]
     following.items.update(state=ItemState.CLOSED)
     assert [own_year(people.town, year).figures.problems_solved for year in (2026, 2027, 2028)] == [1, 0, 1]

@@ -117,7 +117,7 @@ def test_nothing_calls_a_disputed_item_finished(dispute, client):
 
 def test_the_term_shows_a_dispute_until_it_is_answered_and_not_to_its_deputy(dispute, people):
     def shown(reader):
-        years = years_of([people.deputy_mandate], reader)[people.deputy_mandate.pk]
+        years = years_of([people.deputy_mandate], reader).told[people.deputy_mandate.pk]
         return [words for year in years.values() for _year, words, _code in year.problems]
 
     assert (shown(people.insider), shown(people.deputy)) == (["路不平：群众反映未解决"], [])

@@ -119,7 +119,7 @@ def test_a_re_elected_deputy_has_reported_in_the_year_of_the_change(people, cler
     change_term(congress=people.town, number=old.term.number + 1, started_on=day(0), by=people.insider)
     new = Mandate.objects.create(deputy=old.deputy, term=Term.objects.latest("pk"), level=old.level)
     (shown,) = DutyFile(new, people.insider).years
-    assert (shown.reports, f"第{old.term.in_words}届任内" in shown.evaluation.words) == (True, True)
+    assert (bool(shown.reports), f"第{old.term.in_words}届任内" in shown.evaluation.words) == (True, True)
 
 
 @pytest.fixture

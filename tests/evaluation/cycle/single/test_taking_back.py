@@ -53,7 +53,7 @@ def enter(clerk, meeting, best=20):
 
 def counted_in(people):
     mandates = [people.deputy_mandate.pk]
-    return len(results_of(people.town)), len(list(reports_given(timezone.localdate().year, mandates)))
+    return len(results_of(people.town)), len(list(reports_given(people.town.pk, timezone.localdate().year, mandates)))
 
 
 def test_a_cancelled_draft_can_be_restored_and_deleted(clerk, people):

@@ -59,7 +59,7 @@ def test_a_deputy_reads_the_result_once_notified(people: People) -> None:
     mandate.term.save()
     result = make_result(make_assessment(make_plan(people.town, year=year), mandate), ("优秀", 28), grade="优秀")
     assert year_of(mandate, people, year).evaluation.state == "优秀"
-    assert year_of(mandate, people, year, Role.DEPUTY).result is None
+    assert year_of(mandate, people, year, Role.DEPUTY).reports[0].outcome is None
     result.notified_at = timezone.now()
     result.save()
     assert year_of(mandate, people, year, Role.DEPUTY).evaluation.state == "优秀"

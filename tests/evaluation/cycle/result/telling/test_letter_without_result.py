@@ -11,12 +11,12 @@ from documents.statements.count import day_words
 from evaluation.base.core.models import Todo
 from evaluation.base.core.todos import refresh
 from evaluation.base.roster.models import Mandate
+from evaluation.base.roster.seats.reported import reported_years
 from evaluation.cycle.archive.actions.filing import file_papers
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.readers import may_read
 from evaluation.cycle.archive.unfinished import without_letter
 from evaluation.cycle.plan.models import Assessment, ScheduleEntry
-from evaluation.cycle.plan.selection.proposal import heard_in_rounds
 from evaluation.cycle.rectification.queries import measures_due_on
 from evaluation.cycle.rectification.todos import DECIDE, PLAN
 from evaluation.cycle.result.models import Result
@@ -78,8 +78,8 @@ def rate_another(about, people):
 def test_the_report_counts_everywhere_once_the_others_are_rated(about, people):
     def counted():
         year, mandate = about.plan.year, about.mandate
-        told = years_of([mandate], people.insider)[mandate.pk][year]
-        return (mandate.pk, year) in heard_in_rounds([mandate]), told.reports, not reports_owed(year, [mandate.pk])
+        told = years_of([mandate], people.insider).told[mandate.pk][year]
+        return year in reported_years([mandate])[mandate.pk], bool(told.reports), not reports_owed(year, [mandate.pk])
 
     assert counted() == (False, False, False)
     rate_another(about, people)

@@ -82,7 +82,7 @@ def test_a_problem_that_went_on_into_the_next_term_is_open_in_its_own_until_it_i
     (carried,) = carry_over_items(assessments=[make_assessment(make_plan(people.town, year=2026), seat)], by=by)
 
     def shown():
-        years = years_of([Mandate.objects.get(pk=about.mandate_id)], by)[about.mandate_id]
+        years = years_of([Mandate.objects.get(pk=about.mandate_id)], by).told[about.mandate_id]
         return [problem[:2] for year in years.values() for problem in year.problems]
 
     assert shown() == [(2025, "走访少")]

@@ -150,7 +150,9 @@ def test_a_dropped_problem_is_neither_open_nor_done(people, signed_in):
     assert "联系选民不够经常" not in office.get(reverse("list_items")).text
     page = office.get(reverse("duty_file", args=[people.deputy_mandate.pk])).context["page"]
     assert list(page.figures)[1][2] == 0
-    assert [year.rectification for year in page.years if year.imported] == [Summary("联系选民不够经常", "终止整改1项")]
+    assert [year.rectification for year in page.years if year.imported_problems] == [
+        Summary("联系选民不够经常", "终止整改1项")
+    ]
 
 
 def test_an_open_problem_is_counted_before_the_next_year_and_shown_in_a_later_plan(people, signed_in):

@@ -103,7 +103,7 @@ def test_excel_word_and_duty_file_equal_the_account_by_hand(office, people):
             cell.removesuffix("*") for cell in years if cell != "未任职"
         ]
         assert [words for year in file.years for words, _code in year.open_problems] == [problems[:-7]] * bool(problems)
-        assert file.has_not_reported == (standing == "本届未述职")
+        assert bool(file.reported) == (standing != "本届未述职")
 
 
 def test_the_page_filters_sorts_and_leads_to_each_ground(office, people):

@@ -1,8 +1,9 @@
 """The columns of a filled table: one that would break its text gets the room that others do not need."""
 
 import re
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import groupby
+from math import ceil
 from typing import NamedTuple
 
 from documents.layout.measuring import Text, measure
@@ -11,6 +12,10 @@ PADDING = 2 * 57 + 30  # of a cell, with its rule and a little to spare
 _BY_HAND = 0.8  # of its width stays with a column that is filled in by hand
 _BROKEN_NAME = '·</w:t><w:br/><w:t xml:space="preserve">'  # by `documents.names.listed_name`
 _WIDE_DIGITS = 1.25  # a year must stay whole in any font that stands in for Times New Roman
+_PAGE = 8000  # the height of the text on a page in landscape
+_WORTH_LOWERING = 0.85  # of its height must a table have with other widths, to get them
+_JUDGED_ROWS = 60  # of a long table stand for the others
+_NARROWEST, _STEP = 1120, 50  # a column keeps room for four characters, and grows in steps
 _YEAR = re.compile(r"\d{4}")
 _GRID = re.compile(r'<w:gridCol w:w="(\d+)"')
 _SPAN = re.compile(r'<w:gridSpan w:val="(\d+)"')
@@ -60,6 +65,8 @@ def fit_table(table: str) -> list[Row]:
     heads = ["<w:tblHeader/>" in source for source in sources]
     is_regular = all(sum([cell.span for cell in cells]) == len(given) for cells in rows)
     widths = _widths(given, rows) if is_regular else given
+    if is_regular:
+        widths = _lowered(given, widths, sources, rows)
     fitted = []
     for source, cells, is_head in zip(sources, rows, heads, strict=True):
         rooms = widths if len(cells) == len(widths) else _rooms(cells, widths)
@@ -151,3 +158,45 @@ def _shared_out(given: list[int], needs: list[float]) -> list[int]:
         left -= gains[lack] * lacks.count(lack)
     taken = 1 - left / sum(spares)
     return [round(width + gains[lack] - spare * taken) for width, lack, spare in zip(given, lacks, spares, strict=True)]
+
+
+def _lowered(given: list[int], widths: list[int], sources: list[str], rows: list[list[Cell]]) -> list[int]:
+    """Return other widths for a table that is longer than a page, if they make it much lower."""
+    judged = [
+        (int(least[1]) if (least := _HEIGHT.search(source)) else 0, cells)
+        for source, cells in zip(sources[:_JUDGED_ROWS], rows, strict=False)
+        if len(cells) == len(widths)
+    ]
+
+    def height(rooms: list[int]) -> int:
+        return sum(max(least, *map(_height, cells, rooms)) for least, cells in judged)
+
+    now = height(widths)
+    if now <= _PAGE or sum(least for least, _cells in judged) > now * _WORTH_LOWERING:
+        return widths
+    others = _by_fullness(given, widths, _needs(given, rows), [cells for _least, cells in judged])
+    return others if height(others) <= now * _WORTH_LOWERING else widths
+
+
+def _by_fullness(given: list[int], widths: list[int], needs: list[float], rows: list[list[Cell]]) -> list[int]:
+    """Begin with narrow columns, and always widen the one whose high cells gain most from the room."""
+    columns = list(zip(*rows, strict=True))
+    rooms = [
+        min(width, ceil(need), max(_NARROWEST, 0 if all(cell.needs for cell in column) else ceil(own * _BY_HAND)))
+        for own, width, need, column in zip(given, widths, needs, columns, strict=True)
+    ]
+
+    @cache
+    def burden(at: int, room: int) -> int:
+        return sum(_height(cell, room) ** 3 for cell in columns[at])
+
+    def gain(at: int, more: int) -> float:
+        return (burden(at, rooms[at]) - burden(at, rooms[at] + more)) / more
+
+    while (left := sum(widths) - sum(rooms)) >= _STEP:
+        steps = range(_STEP, min(left, _NARROWEST) + 1, _STEP)
+        best, at, more = max((gain(at, more), at, more) for at in range(len(rooms)) for more in steps)
+        if best <= 0:
+            break
+        rooms[at] += more
+    return [room + left // len(rooms) + (at < left % len(rooms)) for at, room in enumerate(rooms)]

@@ -47,6 +47,6 @@ def _cell(row: DeputyTerm, year: int) -> str:
     told = row.years.get(year)
     if told is None:
         return row.report_in(year)
-    attended = told.attended.replace("，", "\n") * bool(told.invited)  # a year's column is narrow
-    lines = [told.outcome and row.report_in(year), attended, told.points and f"积分{told.points}", told.band_in_words]
+    appraised = "，".join(filter(None, [told.points and f"积分{told.points}", told.band_in_words]))
+    lines = [told.outcome and row.report_in(year), told.attended if told.invited else "", appraised]
     return "\n".join(filter(None, lines)) or row.report_in(year)

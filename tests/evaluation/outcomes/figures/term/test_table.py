@@ -69,7 +69,7 @@ def test_the_table_tells_attendance_as_the_duty_file_does(people, signed_in):
     assert words in [told.attended for told in DutyFile(people.deputy_mandate, people.insider).years]
     for text in (office.get(address).text, excel(office, address)):
         assert text.count(words) == 1
-    assert "受邀4次 参加3次" in printed(office, address)
+    assert "受邀4次，参加3次" in printed(office, address)
 
 
 @pytest.mark.slow
@@ -80,8 +80,8 @@ def test_the_table_tells_leave_from_absence(people, signed_in):
     for text in (office.get(address).text, excel(office, address)):
         assert (text.count("受邀4次，参加1次，请假3次"), text.count("请假")) == (1, 1)
     paper = printed(office, address)
-    assert "| 受邀4次 参加1次 请假3次 |" in paper
-    assert "| 受邀4次 参加1次 |" in paper
+    assert "| 受邀4次，参加1次，请假3次 |" in paper
+    assert "| 受邀4次，参加1次 |" in paper
     assert "| — |" in paper
 
 

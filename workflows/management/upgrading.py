@@ -8,6 +8,7 @@ from viewflow.workflow.models import Process
 
 from evaluation.base.core import todos
 from evaluation.base.core.installation.schema import lacks_migrations
+from evaluation.base.roster.models import Congress
 from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState
@@ -25,6 +26,8 @@ def refresh_todos(*, using: str, plan: Sequence[object] = (), stdout: TextIO | N
         return
     if lacks_migrations(using):
         return
+    for congress in Congress.objects.all():
+        mark_namesakes(congress)  # earlier releases kept no marks, or none for each term
     years = Plan.objects.all()
     for number, year in enumerate(years, 1):
         if stdout and number % REPORT_EVERY == 0:
@@ -40,7 +43,6 @@ def refresh_todos(*, using: str, plan: Sequence[object] = (), stdout: TextIO | N
         todos.refresh(Suggestion, unacknowledged.values_list("pk", flat=True))
     for stranded in Plan.objects.filter(pk__in=_without_process()):
         with transaction.atomic():
-            mark_namesakes(stranded.congress)  # it had no marks
             start_anew(stranded)
 
 

@@ -11,10 +11,12 @@ from typing import TYPE_CHECKING
 
 from django.db.models import BigIntegerField, Case, CharField, F, Q, QuerySet, Value, When
 from django.db.models.functions import Concat
+from django.db.models.lookups import GreaterThan
 
 from evaluation.base.core.lists.name_order import NameOrder
 from evaluation.base.core.recording import Owner
 from evaluation.base.roster.models import Membership
+from evaluation.base.roster.models.deputy import mark_in_term
 from evaluation.base.roster.public_names import public_name_of
 from evaluation.base.roster.seats.holding import has_ended
 from evaluation.base.roster.states import Role
@@ -280,7 +282,7 @@ def of_units_of(user_id: int, path: str = "") -> Q:
 
 def subject_columns(path: str = "") -> tuple[str, ...]:
     """For `only` and `reads`: what `subject.name` is made of. Select `mandate__deputy` with it."""
-    of_mandate = ("last_post", "deputy__name", "deputy__mark", "deputy__employer_title")
+    of_mandate = ("last_post", "last_mark", "deputy__name", "deputy__mark", "deputy__employer_title")
     return tuple(path + column for column in ("kind", "name", *(f"mandate__{name}" for name in of_mandate)))
 
 
@@ -299,13 +301,10 @@ def subject_order(path: str = "") -> Case:
 
 def subject_name(path: str = "") -> Case:
     """`subject.name`, for `values_list` and `annotate`."""
-    deputy, last_post = f"{path}mandate__deputy__", f"{path}mandate__last_post"
-    has_mark = named_by_roster(path) & Q((f"{deputy}mark__gt", ""))
-    mark = F(f"{deputy}mark")
-    is_by_post = Q((f"{deputy}employer_title__startswith", mark))
-    had_other_post = Q((f"{last_post}__gt", "")) & ~Q((f"{last_post}__startswith", mark))
-    mark_in_term = Case(When(is_by_post & had_other_post, then=F(last_post)), default=mark)
-    marked = Concat(f"{deputy}name", Value("（"), mark_in_term, Value("）"))
+    mandate = f"{path}mandate__"
+    mark = mark_in_term(mandate)
+    has_mark = named_by_roster(path) & Q(GreaterThan(mark, ""))
+    marked = Concat(f"{mandate}deputy__name", Value("（"), mark, Value("）"))
     return Case(When(has_mark, then=marked), default=subject_value("name", path), output_field=CharField())
 
 

@@ -74,6 +74,6 @@ def report_collection(plan: Plan) -> ReportCollection:
             round=shared, made_on=None, deputy=subject.plain_name, period="", text=version.text, greeting=greeting
         )
         reports.append(
-            BoundReport(name=subject.name, post=subject.post, salutation=report.salutation, lines=report.lines)
+            BoundReport(name=subject.plain_name, post=subject.post, salutation=report.salutation, lines=report.lines)
         )
     return ReportCollection(round=shared, made_on=None, reports=tuple(reports))

@@ -24,7 +24,7 @@ class ChecklistForm(forms.Form):
         super().__init__(data, auto_id="%s")
         choices = [(value, str(label)) for value, (label, _mark) in CHOICES.items()]
         for attendance in attendances:
-            name, key = attendance.mandate.deputy.distinct_name, attendance.mandate_id
+            name, key = attendance.mandate.distinct_name, attendance.mandate_id
             is_excused = attendance.answer == Answer.EXCUSED and attendance.presence in ("", Presence.ABSENT)
             self.fields[f"p{key}"] = presence = forms.Field(
                 required=False, initial="excused" if is_excused else attendance.presence

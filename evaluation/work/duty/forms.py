@@ -154,7 +154,7 @@ class RecordForm(forms.Form):
         namesakes = MandatesByName.of(self.member.congress_id, deputy__name__matches=unmarked(name))
         name = Spellings(namesakes.names).of(name)
         found = namesakes.serving(name, data.get("day") or timezone.localdate()) or [
-            one for one in named.values() if name in (one.deputy.name, one.deputy.distinct_name)
+            one for one in named.values() if name in one.names
         ]
         if name and len(found) != 1:
             several = _("Several deputies have this name. Enter it as it appears on the roster.")

@@ -50,7 +50,7 @@ register(
         _("Take back the decision on leave"),
         _("The request for leave waits for a decision again."),
         page=lambda attendance: ACTIVITY(attendance.activity),
-        about=lambda attendance: attendance.mandate.deputy.distinct_name,
+        about=lambda attendance: attendance.mandate.distinct_name,
     ),
     Reversal(
         withdraw_work_plan,

@@ -66,7 +66,7 @@ class PeopleTable(Table):
     search = by_name("mandate__deputy__")
     looks = "cards brief"
     per_page = 60
-    name = Column(_("Name"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
+    name = Column(_("Name"), accessor="mandate__distinct_name", order_by="mandate__deputy__pinyin")
     group = Column(_("Group"), accessor="mandate__group__name", order_by="mandate__group__order")
     came = Column(_("Status"), accessor="presence", order_by=("presence", "answer"))
     spoke = Column(_("Spoke"))
@@ -110,7 +110,7 @@ class TickTable(Table):
     title = _("Who attended")
     search = by_name("mandate__deputy__")
     per_page = 100
-    name = Column(_("Name"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
+    name = Column(_("Name"), accessor="mandate__distinct_name", order_by="mandate__deputy__pinyin")
     group = Column(_("Group"), accessor="mandate__group__name", order_by="mandate__group__order")
     presence = Column(_("Present"), accessor="presence")
     spoke = Column(_("Spoke"))
@@ -129,7 +129,7 @@ class TickTable(Table):
 
 
 def _named(record: Attendance, what: str) -> dict[str, str]:
-    return {"aria-label": labelled(record.mandate.deputy.distinct_name, what)}
+    return {"aria-label": labelled(record.mandate.distinct_name, what)}
 
 
 class RecordsTable(Table):
@@ -140,7 +140,7 @@ class RecordsTable(Table):
     search = (*by_name("mandate__deputy__"), "title__contains")
     looks = "cards brief"
     name = Column(_("Short description"), accessor="title", linkify=("record", [A("code")]))
-    deputy = Column(_("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
+    deputy = Column(_("Deputy"), accessor="mandate__distinct_name", order_by="mandate__deputy__pinyin")
     kind = Column(_("Kind"), order_by="kind")
     day = Column(_("Date"), order_by="day")
     quantity = NumberColumn(_("Quantity"), visible=False)
@@ -154,7 +154,7 @@ class ParticipationTable(Table):
     title = _("Participation")
     search = by_name("mandate__deputy__")
     looks = "cards brief"
-    name = Column(_("Name"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
+    name = Column(_("Name"), accessor="mandate__distinct_name", order_by="mandate__deputy__pinyin")
     term = Column(_("Term"), accessor="mandate__term__number", order_by="mandate__term__number")
     group = Column(_("Group"), accessor="mandate__group__name", order_by="mandate__group__order")
     invited = NumberColumn(_("Invited"), order_by="invited")

@@ -27,6 +27,6 @@ class ReadersTable(Table):
     title = _("Who has read it")
     search = by_name("deputy__")
     per_page = 100
-    name = Column(_("Name"), accessor="deputy__distinct_name", order_by="deputy__pinyin")
+    name = Column(_("Name"), accessor="distinct_name", order_by="deputy__pinyin")
     group = Column(_("Group"), accessor="group__name", order_by="group__order")
     read_on = Column(_("Date read"), order_by="read_on")

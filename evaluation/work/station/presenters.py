@@ -93,7 +93,7 @@ class StationPage:
         if self.begun is None:
             return ""
         there = self.begun.activity.attendances.filter(presence__in=THERE).select_related("mandate__deputy")
-        return join_words(one.mandate.deputy.distinct_name for one in there)
+        return join_words(one.mandate.distinct_name for one in there)
 
     @cached_property
     def is_quiet(self) -> bool:
@@ -210,7 +210,7 @@ class ConcernPage:
         yield _("Receipt number"), one.number
         yield _("How it was raised"), one.get_channel_display()
         if one.addressed_to:
-            yield _("For a particular deputy"), one.addressed_to.deputy.distinct_name
+            yield _("For a particular deputy"), one.addressed_to.distinct_name
         if one.who_replies:
             yield _("Who will reply"), one.who_replies
         if self.due_on:

@@ -175,7 +175,7 @@ class SuggestionPage:
     @cached_property
     def unsigned(self) -> str:
         """Who was asked to sign and has not."""
-        names = [one.mandate.deputy.distinct_name for one in self.asked if not one.signed_at]
+        names = [one.mandate.distinct_name for one in self.asked if not one.signed_at]
         leader = [self.suggestion.delegation] if self.suggestion.delegation_signed_at is None else []
         return join_words([*names, *filter(None, leader)])
 
@@ -221,7 +221,7 @@ class SuggestionPage:
     def _ratings(self, *, latest: bool) -> list[tuple[str, str, str, str]]:
         return [
             (
-                one.mandate.deputy.distinct_name,
+                one.mandate.distinct_name,
                 rating.get_process_display() or _("Not rated"),
                 rating.get_result_display() or _("Not rated"),
                 rating.reason,
@@ -262,7 +262,7 @@ class SuggestionPage:
         one = self.suggestion
         if one.number:
             yield one.get_kind_display(), _("%(series)s, no. %(number)s") % {"series": one.series, "number": one.number}
-        names = [(signer.by_merger, signer.mandate.deputy.distinct_name) for signer in self.named_signers]
+        names = [(signer.by_merger, signer.mandate.distinct_name) for signer in self.named_signers]
         yield _("Raised by"), join_words(name for by_merger, name in names if not by_merger)
         yield from self._marks()
         if joined := [name for by_merger, name in names if by_merger]:

@@ -9,6 +9,7 @@ from evaluation.base.cases.models import Promise, Step
 from evaluation.base.cases.states import Outcome
 from evaluation.base.core.rule_books import BaseRuleBook
 from evaluation.base.roster.models import Congress, Mandate, Membership, Term
+from evaluation.base.roster.models.deputy import mark_in_term
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import Role
 from evaluation.work.suggestion.models import GOES_ON, Handling, LocalRules, Reply, Signer, Suggestion
@@ -85,7 +86,9 @@ def listed(found: QuerySet[Suggestion]) -> QuerySet[Suggestion]:
         "situation", "proposal"
     ).annotate(  # type: ignore[no-redef]  # it fills the cached property
         first_signer=Subquery(Signer.objects.filter(suggestion=of, leads=True).values("mandate__deputy__name")[:1]),
-        signer_mark=Subquery(Signer.objects.filter(suggestion=of, leads=True).values("mandate__deputy__mark")[:1]),
+        signer_mark=Subquery(
+            Signer.objects.filter(suggestion=of, leads=True).values(mark=mark_in_term("mandate__"))[:1]
+        ),
         lead=Subquery(Handling.objects.filter(suggestion=of, leads=True).values("department__name")[:1]),
         replied_in=Subquery(Reply.objects.filter(suggestion=of).order_by("-turn").values("turn")[:1]),
         is_planned=PLANNED_WITHOUT_DAY,

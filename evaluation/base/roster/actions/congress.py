@@ -272,7 +272,7 @@ def _set_end(term: Term, day: date | None) -> int:
         deputy = Deputy.objects.filter(pk=OuterRef("deputy"))
         post = Subquery(deputy.values("employer_title"))
         details = Subquery(deputy.values(kept=JSONObject(**{name: name for name in TERM_DETAILS})))
-        term.mandates.update(last_post=post if day else None, last_details=details if day else None)
+        term.mandates.update(last_post=post if day else None, last_details=details if day else None, last_mark=None)
     term.ended_on = day
     term.save(update_fields=["ended_on"])
     return count

@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import Any, ClassVar
 
 from django.db.models import Q, QuerySet
+from django.db.models.functions import Coalesce
 from django.http import HttpResponse
 from django.utils import timezone
 from django.utils.functional import Promise
@@ -127,9 +128,17 @@ class Importer(ABC):
     @cached_property
     def namesakes(self) -> Namesakes:
         """What the roster knows of each, over all terms."""
-        traits = ("mark", "employer_title", "township", "mandates__group__name", "mandates__constituency__name")
+        traits = (
+            "mark",
+            "term_mark",
+            "employer_title",
+            "township",
+            "mandates__group__name",
+            "mandates__constituency__name",
+        )
         days = ("mandates__started_on", "mandates__term__started_on", "mandates__ended_on", "mandates__term__ended_on")
-        rows = Deputy.objects.filter(congress=self.by.congress_id).exclude(mark="").values_list("name", *days, *traits)
+        namesakes = Deputy.objects.filter(congress=self.by.congress_id).exclude(mark="")
+        rows = namesakes.annotate(term_mark=Coalesce("mandates__last_mark", "mark")).values_list("name", *days, *traits)
         people: dict[str, dict[str, tuple[dict[str, list[str]], list[tuple[int, int]]]]] = defaultdict(dict)
         for name, started, opened, ended, closed, *values in rows:
             known, years = people[name].setdefault(marked(name, values[0]), ({trait: [] for trait in traits}, []))

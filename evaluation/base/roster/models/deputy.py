@@ -23,6 +23,11 @@ def detail_in_term(name: str) -> Coalesce:
     return Coalesce(KT(f"last_details__{name}"), f"deputy__{name}", output_field=models.CharField())
 
 
+def mark_in_term(path: str = "") -> Coalesce:
+    """Return `Mandate.mark` for a query. `path` leads to the mandate, with its "__"."""
+    return Coalesce(f"{path}last_mark", f"{path}deputy__mark")
+
+
 class Deputy(models.Model):
     """A person on a congress's roster of deputies. Their elected seats are stored as mandates."""
 
@@ -112,6 +117,8 @@ class Mandate(models.Model):
     # the deputy's `employer_title` when the term ended; NULL while it runs, and where that was not kept
     last_post = models.CharField(max_length=120, null=True, blank=True, editable=False)  # noqa: DJ001 - blank is a value
     last_details = models.JSONField(null=True, blank=True, editable=False)  # likewise, the deputy's `TERM_DETAILS`
+    # a namesake's mark in a term that has ended, blank if the others came later; NULL: as the deputy's
+    last_mark = models.CharField(max_length=20, null=True, blank=True, editable=False)  # noqa: DJ001 - blank is a value
 
     class Meta:
         ordering = ["pk"]
@@ -133,20 +140,23 @@ class Mandate(models.Model):
         return self.last_details or {name: getattr(self.deputy, name) for name in TERM_DETAILS}
 
     @property
+    def mark(self) -> str:
+        """Return what told the deputy from namesakes in this term, whatever a later roster says."""
+        return self.last_mark if self.deputy.mark and self.last_mark is not None else self.deputy.mark
+
+    @property
     def distinct_name(self) -> str:
-        """As the deputy's, but a namesake who is told by the post has that of this term."""
-        deputy = self.deputy
-        is_by_post = deputy.mark and deputy.employer_title.startswith(deputy.mark)
-        if is_by_post and self.last_post and not self.last_post.startswith(deputy.mark):
-            return marked(deputy.name, self.last_post)
-        return deputy.distinct_name
+        return marked(self.deputy.name, self.mark)
+
+    @property
+    def names(self) -> set[str]:
+        """Return what a list may call this deputy: the name alone, or with this term's or today's mark."""
+        return {*self.deputy.names, self.distinct_name}
 
     @property
     def title_beside_name(self) -> str:
         """Return the post of this term, or nothing where the distinct name says it already."""
-        mark = self.deputy.mark
-        is_said = mark and (self.post.startswith(mark) or self.distinct_name != self.deputy.distinct_name)
-        return "" if is_said else self.post
+        return "" if self.mark and self.post.startswith(self.mark) else self.post
 
     @property
     def has_last_day(self) -> bool:

@@ -106,17 +106,37 @@ def mark_namesakes(congress: Congress) -> None:
     seats = Mandate.objects.select_related("group", "constituency", "term")
     namesakes = list(here.filter(name__in=shared).prefetch_related(Prefetch("mandates", seats)))
     here.exclude(mark="").exclude(pk__in=[deputy.pk for deputy in namesakes]).update(mark="")
-    for deputy, mark in zip(namesakes, distinguishing_marks([_entry(deputy) for deputy in namesakes]), strict=True):
+    entries = [_entry(deputy, deputy.mandates.all(), deputy.employer_title, deputy.township) for deputy in namesakes]
+    for deputy, mark in zip(namesakes, distinguishing_marks(entries), strict=True):
         if deputy.mark != mark:
             Deputy.objects.filter(pk=deputy.pk).update(mark=mark)
+    Mandate.objects.filter(term__congress=congress, deputy__mark="", last_mark__isnull=False).update(last_mark=None)
+    terms = {mandate.term for deputy in namesakes for mandate in deputy.mandates.all()}
+    for term in terms:
+        if term.ended_on:
+            _mark_in_ended_term(term, namesakes)
 
 
-def _entry(deputy: Deputy) -> tuple[str, ...]:
-    group = next((str(mandate.group) for mandate in deputy.mandates.all() if mandate.group), "")
-    latest = max(deputy.mandates.all(), key=lambda mandate: mandate.term.number, default=None)
+def _mark_in_ended_term(term: Term, namesakes: Iterable[Deputy]) -> None:
+    """Mark the term's mandates as if no later term were on record."""
+    entries, in_term = [], []
+    for deputy in namesakes:
+        if until_then := [mandate for mandate in deputy.mandates.all() if mandate.term.number <= term.number]:
+            last = max(until_then, key=lambda mandate: mandate.term.number)
+            entries.append(_entry(deputy, until_then, last.post, last.details["township"]))
+            in_term.append([mandate for mandate in until_then if mandate.term == term])
+    for mandates, mark in zip(in_term, distinguishing_marks(entries), strict=True):
+        if changed := [mandate.pk for mandate in mandates if mandate.last_mark != mark]:
+            Mandate.objects.filter(pk__in=changed).update(last_mark=mark)
+
+
+def _entry(deputy: Deputy, mandates: Iterable[Mandate], post: str, township: str) -> tuple[str, ...]:
+    """Return the deputy's name and possible marks, the best first."""
+    group = next((str(mandate.group) for mandate in mandates if mandate.group), "")
+    latest = max(mandates, key=lambda mandate: mandate.term.number, default=None)
     constituency = latest.constituency.name if latest and latest.constituency else ""
     term = f"第{latest.term.number}届" if latest and latest.term.number else ""
-    marks = (deputy.employer_title, deputy.township, group, constituency, deputy.birth_month, term)
+    marks = (post, township, group, constituency, deputy.birth_month, term)
     return (deputy.name, *(mark[:LONGEST] for mark in marks))
 
 

@@ -54,9 +54,9 @@ def former_deputies(congress_id: int, names: Iterable[str]) -> list[str]:
     """Those of these names that the roster has, and under which nobody has a seat any more."""
     asked = list(dict.fromkeys(names))
     mandates = Mandate.objects.filter(term__congress=congress_id).select_related("deputy")
-    known = {name for mandate in mandates for name in (mandate.deputy.name, mandate.deputy.distinct_name)}
+    known = {name for mandate in mandates for name in mandate.names}
     for mandate in mandates.filter(not_ended()):
-        known -= {mandate.deputy.name, mandate.deputy.distinct_name}
+        known -= mandate.names
     return [name for name in asked if name in known]
 
 

@@ -146,5 +146,5 @@ def _lines_for(person: Attendee, post: str) -> list[AttendeeRow]:
 
 def name_cards(meeting: Meeting, kind: type[NameCards] = NameCards) -> NameCards:
     """座签 of everybody expected; NamePlates for stands."""
-    names = tuple(person.name for person in _as_seated(meeting) if not (person.is_numbered or person.is_body))
+    names = tuple(person.plain_name for person in _as_seated(meeting) if not (person.is_numbered or person.is_body))
     return kind(round=round_of(meeting.plan), made_on=None, names=names)

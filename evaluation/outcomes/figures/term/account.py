@@ -217,6 +217,7 @@ class TermAccount:
             "deputy__congress",
             "deputy__employer_title",
             "last_post",
+            "last_mark",
             "constituency__name",
         )
         reported = years_in_service(Mandate.objects.filter(term=self.term), self._served)

@@ -189,7 +189,7 @@ def _people(activity: Activity) -> dict[str, list[int]]:
     here = Mandate.objects.filter(serving_on(day), deputy__congress=activity.congress_id).select_related("deputy")
     found: dict[str, dict[int, int]] = defaultdict(dict)
     for one in here:
-        for name in (one.deputy.name, one.deputy.distinct_name):
+        for name in one.names:
             found[name][one.deputy_id] = listed.get(one.deputy_id, one).pk
     return {
         name: [pk for deputy, pk in people.items() if deputy in listed] or list(people.values())

@@ -137,7 +137,7 @@ class RecordPage:
     def facts(self) -> list[tuple[str, object]]:
         record = self.record
         found: list[tuple[str, object]] = [
-            (_("Deputy"), record.mandate.deputy.distinct_name),
+            (_("Deputy"), record.mandate.distinct_name),
             (_("What"), record.get_kind_display()),
             (_("Date"), record.day),
         ]

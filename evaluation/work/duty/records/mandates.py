@@ -34,7 +34,7 @@ class MandatesByName:
     def __init__(self, mandates: Iterable[Mandate]) -> None:
         self.names: dict[str, list[Mandate]] = defaultdict(list)
         for mandate in mandates:
-            for name in {mandate.deputy.name, mandate.deputy.distinct_name}:
+            for name in mandate.names:
                 self.names[name].append(mandate)
 
     @classmethod

@@ -103,7 +103,7 @@ class ListCheck:
         self.keys: list[tuple[Suggestion, str, str]] = []  # stored ones that become key: supervision and supervisor
         self.mandates: dict[str, list[Mandate]] = defaultdict(list)
         for mandate in Mandate.objects.filter(deputy__congress=by.congress_id).select_related("deputy", "term"):
-            for name in {mandate.deputy.name, mandate.deputy.distinct_name}:
+            for name in mandate.names:
                 self.mandates[name].append(mandate)
         self.own = set(Mandate.objects.filter(deputy__in=deputies_behind(by.user)).values_list("pk", flat=True))
         self.units = UnitNames(reading, by.congress_id)

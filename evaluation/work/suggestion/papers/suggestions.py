@@ -185,7 +185,7 @@ def hand_over_files(congress: Congress, suggestions: Iterable[Suggestion]) -> by
 def _about(one: Suggestion, year: int | None = None) -> dict[str, Any]:
     signers = tuple(
         SignerRow(
-            name=each.mandate.deputy.distinct_name,
+            name=each.mandate.distinct_name,
             group=each.mandate.group.name if each.mandate.group else "",
             phone=each.mandate.deputy.phone,
         )
@@ -202,7 +202,7 @@ def _about(one: Suggestion, year: int | None = None) -> dict[str, Any]:
 
 
 def _names(signers: Iterable[Signer]) -> str:
-    return "、".join(each.mandate.deputy.distinct_name for each in signers if not each.by_merger)
+    return "、".join(each.mandate.distinct_name for each in signers if not each.by_merger)
 
 
 def _lead(one: Suggestion) -> str:

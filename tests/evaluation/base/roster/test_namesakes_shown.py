@@ -12,6 +12,9 @@ from evaluation.base.roster.states import Level
 from evaluation.cycle.opinion.actions import OpinionRow, import_opinions
 from evaluation.cycle.opinion.errors import RowErrors
 from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.report.actions import save_draft, submit_report
+from evaluation.cycle.report.models import DutyReport
+from evaluation.cycle.report.papers import report_collection
 from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 
@@ -49,3 +52,14 @@ def test_an_opinion_about_a_mere_name_reaches_neither_of_two_who_report(people: 
     with pytest.raises(RowErrors) as refused:
         import_opinions(plan=assessment.plan, rows=[row], by=people.insider)
     assert SHOWN in str(refused.value.errors)
+
+
+def test_the_collected_reports_head_a_namesakes_report_with_the_name_alone(
+    people: People, assessment: Assessment
+) -> None:
+    report = DutyReport.objects.get(assessment=assessment)
+    report = save_draft(
+        report=report, text="一年来，我走访了选民。", lock_version=report.lock_version, by=people.deputy
+    )
+    submit_report(report=report, by=people.deputy)
+    assert [bound.name for bound in report_collection(assessment.plan).reports] == ["唐小溪"]

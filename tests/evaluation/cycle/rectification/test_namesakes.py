@@ -13,24 +13,22 @@ from tests.people import sign_in
 from workflows.overview.results_table import results_table
 
 
-def promote(people, mark="小学校长", last_post="小学教师"):
+def promote(people, mark="小学校长", last_mark="小学教师"):
     Deputy.objects.filter(pk=people.deputy_mandate.deputy_id).update(employer_title="小学校长", mark=mark)
-    Mandate.objects.filter(pk=people.deputy_mandate.pk).update(last_post=last_post)
+    Mandate.objects.filter(pk=people.deputy_mandate.pk).update(last_post="小学教师", last_mark=last_mark)
 
 
 @pytest.mark.parametrize(
-    ("mark", "last_post", "name"),
+    ("mark", "last_mark", "name"),
     [
         ("小学校长", "小学教师", "唐小溪（小学教师）"),
-        ("小学校长", "小学校长、书记", "唐小溪（小学校长）"),
         ("小学校长", None, "唐小溪（小学校长）"),
-        ("小学校长", "", "唐小溪（小学校长）"),
-        ("石桥村", "小学教师", "唐小溪（石桥村）"),
-        ("", "小学教师", "唐小溪"),
+        ("小学校长", "", "唐小溪"),
+        ("", None, "唐小溪"),
     ],
 )
-def test_queries_and_the_export_name_the_deputy_as_the_page_does(assessment, people, mark, last_post, name):
-    promote(people, mark, last_post)
+def test_queries_and_the_export_name_the_deputy_as_the_page_does(assessment, people, mark, last_mark, name):
+    promote(people, mark, last_mark)
     about = Assessment.objects.annotate(queried=subject_name()).get(pk=assessment.pk)
     _heading, [row] = results_table(about.plan, people.insider)
     assert (about.subject.name, about.queried, row[0]) == (name, name, name)

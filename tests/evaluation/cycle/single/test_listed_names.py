@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from evaluation.base.roster.models import Deputy
+from evaluation.cycle.meeting.papers.hall import name_cards
 from evaluation.cycle.plan.actions.assessments import remove_assessment, withdraw_assessment
 from evaluation.cycle.plan.actions.editing import record_paper_stages
 from evaluation.cycle.plan.models import Assessment
@@ -107,3 +108,8 @@ def test_a_report_on_paper_stays_so_after_the_tally(people, clerk, year):
     page = clerk.get(reverse("year_of", args=[year.code])).text
     assert "未录入" not in page
     assert '<span class="state done">本环节线下完成</span>' in page
+
+
+def test_a_name_card_has_no_namesakes_mark(clerk):
+    meeting = hold(clerk, reporting="王芳（教师）、王芳（村医）")
+    assert [name for name in name_cards(meeting).names if "王芳" in name] == ["王芳", "王芳"]

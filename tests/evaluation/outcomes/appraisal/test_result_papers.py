@@ -115,7 +115,7 @@ def test_a_namesake_has_the_post_of_that_term(people, appraisal):
     best, _worst = finalise(people, appraisal)
     commend_by_name(people, best)
     Deputy.objects.filter(name=best).update(employer_title="副局长", mark="副局长")
-    Mandate.objects.filter(deputy__name=best).update(last_post="小学校长")
+    Mandate.objects.filter(deputy__name=best).update(last_post="小学校长", last_mark="小学校长")
     office, mandate = sign_in(people.insider), Mandate.objects.get(deputy__name=best)
     texts = [paper(people, appraisal, kind) for kind in ("appraisal_sheet", "appraisal_bulletin")]
     texts.append(office.get(reverse("appraisal", args=[appraisal.code])).text)

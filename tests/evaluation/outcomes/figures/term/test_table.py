@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.speaking import in_chinese
-from evaluation.base.roster.models import Constituency, Mandate
+from evaluation.base.roster.models import Constituency, Mandate, Term
 from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.appraisal.presenters.file_year import FileYear
@@ -99,6 +99,7 @@ def test_a_namesake_is_told_by_the_post_of_that_term(office, people):
         mandate.deputy.employer_title = post
         mandate.deputy.save()
     Mandate.objects.filter(pk=first.pk).update(last_post="教师")
+    Term.objects.filter(pk=people.term.pk).update(ended_on=timezone.localdate())
     mark_namesakes(people.town)
     assert "王芳（教师）" in excel(office, reverse("term_table"), term=15)
     assert make_assessment(make_plan(people.town), Mandate.objects.get(pk=first.pk)).subject.name == "王芳（教师）"

@@ -4,6 +4,7 @@ import re
 
 from django.db.models import Exists, OuterRef, Q
 
+from documents.spelling import comparable
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.states import Level, Role
 
@@ -31,4 +32,5 @@ def level_below(above: Congress, place: str = "") -> Level:
 def listed_as(name: str, above: Congress) -> Congress | None:
     """The lower office of this name that has no accounts yet."""
     listed = Congress.objects.filter(~WORKS_HERE, parent=above, withdrawn_at=None)
-    return next((office for office in listed if place_of(office.name, above) == place_of(name, above)), None)
+    place = comparable(place_of(name, above))
+    return next((office for office in listed if comparable(place_of(office.name, above)) == place), None)

@@ -5,6 +5,8 @@ from collections.abc import Sequence
 from django.db.models import Model, Q
 
 from documents.facts import KINDS
+from documents.names import bare_key
+from documents.spelling import comparable
 from evaluation.base.core import todos
 from evaluation.cycle.archive.actions.copies import compare_copies
 from evaluation.cycle.archive.comparing.editions import edition
@@ -70,10 +72,10 @@ def _compare(plan: Plan, *, of_a_name: bool) -> None:
 
 
 def _has_a_former_name(copy: KeptCopy) -> bool:
-    text = "".join("".join(copy.lines).split())
+    text = comparable("".join(copy.lines))
     meetings = Meeting.objects.filter(Q(plan=copy.plan_id) | Q(plan__copied_from=copy.plan_id)).exclude(changes=None)
-    former = (each.was.partition("（")[0] for meeting in meetings for each in corrections_of(meeting))
-    return any("".join(name.split()) in text for name in former)
+    former = (bare_key(each.was) for meeting in meetings for each in corrections_of(meeting))
+    return any(name in text for name in former)
 
 
 def keep_place(instance: Plan, **_signal: object) -> None:

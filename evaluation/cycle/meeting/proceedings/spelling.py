@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from django.utils import timezone
 
+from documents.names import unmarked
 from documents.statements.count import day_words
 from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.cycle.meeting.models import Meeting, line_of
@@ -37,8 +38,8 @@ def corrections_of(meeting: Meeting) -> list[Correction]:
     questions = Question.objects.filter(poll__code=meeting.poll_code)
     printed = dict(questions.values_list("ref", "title")) if meeting.poll_code else {}
     for item in agenda_of(meeting) if printed else ():
-        was = printed.get(item.assessment.code, "").partition("（")[0]
-        if was and was != item.subject.plain_name.partition("（")[0]:
+        was = unmarked(printed.get(item.assessment.code, ""))
+        if was and was != unmarked(item.subject.plain_name):
             latest.setdefault(was, Correction(was, item.subject.plain_name, None))
     return [correction for correction in latest.values() if correction.was != correction.now]
 
@@ -48,19 +49,19 @@ def correction_note(meeting: Meeting, names: Collection[str] | None = None) -> s
 
     names   the people whom the paper names, as they are spelt now; None: everybody
     """
-    named = None if names is None else {name.partition("（")[0] for name in names}
+    named = None if names is None else {unmarked(name) for name in names}
     corrections = corrections_of(meeting)
-    noted = [each for each in corrections if named is None or each.now.partition("（")[0] in named]
+    noted = [each for each in corrections if named is None or unmarked(each.now) in named]
     return _note(noted, things_at(meeting)) if noted else ""
 
 
 def deputy_note(*assessments: Assessment) -> str:
     """The note for a paper about these deputies; "" if there is nothing to note."""
-    names = {assessment.subject.plain_name.partition("（")[0] for assessment in assessments}
+    names = {unmarked(assessment.subject.plain_name) for assessment in assessments}
     meetings = Meeting.objects.filter(deputies__assessment__in=assessments).exclude(poll_code="", changes=None)
     corrections = (each for meeting in meetings.distinct() for each in corrections_of(meeting))
     things = [about.subject.name for about in assessments if not about.subject.is_person]
-    return _note(dict.fromkeys(each for each in corrections if each.now.partition("（")[0] in names), things)
+    return _note(dict.fromkeys(each for each in corrections if unmarked(each.now) in names), things)
 
 
 def respelling(meeting: Meeting) -> Callable[[str], str]:

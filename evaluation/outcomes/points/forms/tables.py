@@ -15,6 +15,8 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField, NumberField
 from documents.forms.seen import key_row
+from documents.names import unmarked
+from documents.spelling import Spellings
 from evaluation.base.core.recording import event_day_error
 from evaluation.base.roster.forms.tables import TableForm
 from evaluation.outcomes.points.forms.editing import changed, with_line
@@ -268,7 +270,8 @@ class HandEntryForm(forms.Form):
         if self.errors:
             return {}
         name = typed.pop("name")
-        named = MandatesByName.of(self.congress_id, deputy__name=name.partition("（")[0]).serving(name, typed["day"])
+        namesakes = MandatesByName.of(self.congress_id, deputy__name__matches=unmarked(name))
+        named = namesakes.serving(Spellings(namesakes.names).of(name), typed["day"])
         if len(named) != 1:
             several = _("Several deputies have this name. Enter it as it appears on the roster.")
             self.add_error("name", several if named else _("Nobody of this name was a deputy on that day."))

@@ -204,3 +204,11 @@ def test_fields_that_the_page_did_not_show_are_kept():
     form = RulesForm(sent, rules=table, lock_version=0)
     assert form.is_valid(), form.errors
     assert form.cleaned_data["rules"] == table
+
+
+@pytest.mark.slow
+def test_an_entry_by_hand_takes_another_spelling_of_the_name(people):
+    adopt(people, "guangshui")
+    before, typed = points(people), {"name": "唐 ⼩溪", "item": "notebook:", "day": DAY, "quantity": 1}
+    sign_in(people.insider).post(reverse("enter_points", query={"year": 2025}), typed)
+    assert points(people) == before + 5

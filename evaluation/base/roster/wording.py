@@ -63,7 +63,6 @@ REASONS: dict[str, Promise] = {
     "person_several": _(
         "Several people on the roster are called %(value)s. Enter the name as the roster distinguishes it."
     ),
-    "record_replaced": _("%(name)s is recorded as “%(before)s”. The import changes this to “%(after)s”."),
     "outcome_kept": _("%(name)s's result for %(year)s comes from an appraisal and will not be changed."),
     "all_present": _("The list gives no attendance, so everyone without a remark is taken as present."),
     "marks_conflicting": _("These entries contradict each other: %(words)s. Enter what happened."),

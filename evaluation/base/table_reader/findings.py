@@ -67,7 +67,6 @@ class Findings:
         self.continued: dict[int, int] = {}  # a row without a name → the row above it that has the name
         self.placed: dict[str, str] = {}  # the field of a column that is read by its place → its heading
         self.assumed: set[tuple[int, str]] = set()  # row and field of values that the row itself does not state
-        self.has_kept_cells = False  # whether an empty cell was given a stored value
         self.this_year = 0  # by which ages are judged; 0 where it is not known
         self.answers: dict[str, str] = {}  # among them what unknown values mean
         self._warned: set[tuple[object, ...]] = set()

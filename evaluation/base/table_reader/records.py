@@ -57,13 +57,17 @@ class Overwritten:
 
 @dataclass(frozen=True, slots=True)
 class Reading:
-    """What a file says. With an error, its records must not be saved. Importers add their own findings."""
+    """What a file says. With an error, its records must not be saved. Importers add their own findings.
+
+    `replacing`: the file takes the place of an earlier import, so its empty cells remove stored values.
+    """
 
     layout: Layout
     records: list[Record] = field(default_factory=list)
     findings: Findings = field(default_factory=Findings)
     totals: list[Comparison] = field(default_factory=list)
     overwritten: list[Overwritten] = field(default_factory=list)
+    replacing: bool = False
 
     @property
     def errors(self) -> list[Finding]:

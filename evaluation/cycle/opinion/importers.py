@@ -1,6 +1,6 @@
 """Importing a list of opinions."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, timedelta
@@ -17,8 +17,9 @@ from documents.errors import Refusal
 from documents.spelling import Spellings
 from documents.vocabulary import PEOPLE
 from evaluation.base.roster.errors import ImportBuiltOn
-from evaluation.base.roster.importing.differences import Row
+from evaluation.base.roster.importing.differences import Row, pairs_of
 from evaluation.base.roster.importing.importer import Saved
+from evaluation.base.roster.importing.on_record import OnRecord
 from evaluation.base.roster.importing.replacing import History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Membership, TableImport
 from evaluation.base.roster.saving.undoing import Removal
@@ -70,6 +71,19 @@ class OpinionsImporter(ReplacingImporter):
     def back(self) -> str:
         return reverse("list_opinions")
 
+    def on_record(self, reading: Reading) -> Iterator[OnRecord]:
+        """Pair by deputy, day and words. A corrected list may have changed the day or the words."""
+        homes = homes_in(self.plan, self.by)
+        opinions = Opinion.objects.filter(assessment__in=homes.values()).order_by("pk")
+        stored = [_row(opinion, "", opinion.pk) for opinion in opinions]
+        values = {
+            each.pk: {"channel": each.channel, "place": each.place, "is_problem": each.is_problem} for each in opinions
+        }
+        listed = [replace(row, alike=row.alike[:2]) for row in self._listed(reading, homes)]
+        records = {record.row: record for record in reading.records}
+        for before, after in pairs_of(stored, listed, loosely=reading.replacing):
+            yield OnRecord(records[after.source], values[before.source])
+
     def check(self, reading: Reading) -> None:
         faulty = {(error.row, error.facts.get("field")) for error in reading.errors}
         for error in reading.errors:
@@ -108,7 +122,7 @@ class OpinionsImporter(ReplacingImporter):
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:
         owners = {pk: owner for done, owner in history for pk in done.undo.get("opinions", ())}
-        homes, stored, listed = homes_in(self.plan, self.by), [], []
+        homes, stored = homes_in(self.plan, self.by), []
         names = {about.pk: about.subject.name for about in homes.values()}
         opinions = Opinion.objects.filter(assessment__in=names)
         closed = {about.pk for about in set(homes.values()) if not _is_open(about)}
@@ -119,6 +133,10 @@ class OpinionsImporter(ReplacingImporter):
             if opinion.pk in used or opinion.assessment_id in closed:  # another text may be another opinion
                 row.stays, row.alike = _("The office has already worked with it"), row.alike[:1]
             stored.append(row)
+        return stored, list(self._listed(reading, homes))
+
+    @staticmethod
+    def _listed(reading: Reading, homes: dict[str, Assessment]) -> Iterator[Row]:
         for written in rows_of(reading):
             if (about := homes.get(written.deputy)) and written.heard_on:
                 with suppress(Refusal):  # `check` has named the row
@@ -130,8 +148,7 @@ class OpinionsImporter(ReplacingImporter):
                         text=clean_text(written.text, LONGEST_CELL),
                         is_problem=written.is_problem,
                     )
-                    listed.append(_row(opinion, names[about.pk], written.row))
-        return stored, listed
+                    yield _row(opinion, about.subject.name, written.row)
 
     def lock(self) -> None:
         IMPORT.lock(self.by, self.plan)

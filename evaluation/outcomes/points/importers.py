@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Iterable
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -26,6 +26,7 @@ from evaluation.base.roster.errors import ImportBuiltOn
 from evaluation.base.roster.hooks import ISSUED_ABOUT_YEAR, ISSUED_SINCE_IMPORT
 from evaluation.base.roster.importing.differences import Row
 from evaluation.base.roster.importing.importer import Saved, check_not_built_on, year_of_most
+from evaluation.base.roster.importing.on_record import OnRecord
 from evaluation.base.roster.importing.replacing import History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Congress, Mandate, Membership, TableImport
 from evaluation.base.table_reader.cells import NOTHING
@@ -41,6 +42,7 @@ from evaluation.outcomes.points.importing.doubts import mark_sums, name_identica
 from evaluation.outcomes.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
 from evaluation.outcomes.points.importing.listed import ask_about_listed, mark_further
 from evaluation.outcomes.points.importing.near_days import put_on_activity_days
+from evaluation.outcomes.points.importing.on_record import rows_on_record
 from evaluation.outcomes.points.importing.own_totals import OwnTotals, ScoredRow, Stored
 from evaluation.outcomes.points.importing.partial_files import pair_redated, pair_renamed, part_reworded
 from evaluation.outcomes.points.importing.periods import period_in
@@ -137,6 +139,11 @@ class LedgerImporter(ReplacingImporter):
     def target_of(self, reading: Reading) -> str:
         year = year_of_most(record.values.get("day") for record in reading.records)
         return str(year) if year and table_of(self.by.congress, year) else self.target
+
+    def on_record(self, reading: Reading) -> Iterable[OnRecord]:
+        if self.kind == BALANCES.kind:
+            return ()
+        return rows_on_record(reading, self.by.congress_id, self.people, self._meaning)
 
     def check(self, reading: Reading) -> None:
         self._checked, self.rows = reading, self._rows_in(reading)

@@ -8,6 +8,7 @@ from typing import Any, cast
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -17,14 +18,16 @@ from evaluation.base.core.wording import labelled
 from evaluation.base.roster.errors import ImportBuiltOn
 from evaluation.base.roster.importing.differences import Differences, Row
 from evaluation.base.roster.importing.importer import Saved, check_not_built_on, year_of_most
+from evaluation.base.roster.importing.on_record import OnRecord
 from evaluation.base.roster.importing.replacing import CHANGED_BY_HAND, History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Mandate, Membership, TableImport
 from evaluation.base.roster.saving.undoing import Removal, changes, check_unchanged, restore, snapshot
 from evaluation.base.roster.states import Role
+from evaluation.base.table_reader.findings import Findings
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Reading
 from evaluation.work.duty.actions.activities import half_days, plan_activity
-from evaluation.work.duty.actions.attendance import marks_in, record_attendance
+from evaluation.work.duty.actions.attendance import attendance_on_record, marks_in, record_attendance
 from evaluation.work.duty.actions.taking_back import delete_activity
 from evaluation.work.duty.attendance.grid import GridCell, grid_layout
 from evaluation.work.duty.attendance.grid_checking import GridActivity, GridCheck
@@ -40,6 +43,9 @@ from evaluation.work.duty.models import Activity, Attendance, DutyYear
 from evaluation.work.duty.queries import begun_in, start_of
 from evaluation.work.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.work.duty.transitions import PLAN, RECORD_ATTENDANCE
+
+KEEP, REMOVE = "保留", "删除"  # answers are kept, and read in either language
+NO_COLUMN = gettext_lazy("The spreadsheet has no column for it")
 
 
 class AttendanceImporter(ReplacingImporter):
@@ -68,6 +74,9 @@ class AttendanceImporter(ReplacingImporter):
     def back(self) -> str:
         return reverse("activity", args=[self.target])
 
+    def on_record(self, reading: Reading) -> Iterable[OnRecord]:
+        return attendance_on_record(reading, self.activity)
+
     def check(self, reading: Reading) -> None:
         self._marks, activity = marks_in(reading, self.activity), self.activity
         occasion = Occasion(activity.title, activity.kind, *span_of_activity(activity), _came(self._marks))
@@ -90,8 +99,6 @@ class AttendanceImporter(ReplacingImporter):
         return imported.rows(self.activity, self._marks, self.by.congress_id)
 
     def check_replacement(self, replacement: Replacement) -> None:
-        findings = replacement.reading.findings
-        findings.all = [finding for finding in findings.all if finding.code != "record_replaced"]
         replacement.notes = self.issued([span_of_activity(self.activity)[0].year])
 
     def lock(self) -> None:
@@ -158,7 +165,7 @@ class GridImporter(ReplacingImporter):
         ledger = {"ledger": move_records(self.by.congress, self._moves), "sums": retitle(self._sums)}
         return Saved(message, {"activities": changed, **ledger} if changed or any(ledger.values()) else None)
 
-    def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:  # noqa: ARG002 - `check` has read it
+    def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:
         """The entries; and the headings of activities that a grid made, which a corrected one may rename or move."""
         imported = ImportedAttendance(history, lambda undo: undo["activities"])
         columns = {column.activity.pk: column for column in self.columns if column.activity}
@@ -173,8 +180,11 @@ class GridImporter(ReplacingImporter):
                 heading = _heading(activity, activity.title, activity.begins_at, activity.ends_at)
                 is_used = not column and activity.attendances.count() > sum(not row.stays for row in before)
                 heading.imported, heading.stays = owner, str(CHANGED_BY_HAND) * bool(activity.lock_version or is_used)
-                stored.append(heading)
+                before.insert(0, heading)
                 listed += [_heading(activity, *_planned(column))] if column else []
+            if not column and reading.findings.answers.get(_question_about(activity)) != REMOVE:
+                for row in before:
+                    row.stays = row.stays or str(NO_COLUMN)
             stored += before
             listed += after
         for column in (column for column in self.columns if not column.activity):
@@ -192,6 +202,10 @@ class GridImporter(ReplacingImporter):
         ]
         if replacement.in_part:
             self._keep_headings(differences)
+        for activity in dict.fromkeys(
+            row.source.activity for row, _listed in differences.staying if row.stays == NO_COLUMN
+        ):
+            _ask_about_removing(activity, findings)
         redated = {before.source.activity.pk for before, _after in differences.changed if not before.source.mandate}
         occasions = [_occasion(column, redated) for column in self.columns]
         vanished = {row.source.activity.pk for row in differences.gone if not row.source.mandate}
@@ -292,6 +306,20 @@ class GridImporter(ReplacingImporter):
             if undo["is_new"]:
                 delete_activity(activity=activity, by=self.by)
         _move_back(done)
+
+
+def _question_about(activity: Activity) -> str:
+    return f"value:no_column:{activity.pk} {activity.title}"[:75] + ":"
+
+
+def _ask_about_removing(activity: Activity, findings: Findings) -> None:
+    """Offer to remove what was imported for an activity that the grid has no column for. Unanswered, it stays."""
+    if (question := _question_about(activity)) not in findings.answers:
+        reason = _(
+            "The spreadsheet has no column for “%(title)s”, %(day)s. Its attendance stays, unless you remove it."
+        )
+        reason %= {"title": activity.title, "day": date_format(span_of_activity(activity)[0])}
+        findings.warn("refused", 0, reason=reason, question=question, choices=f"{KEEP}\n{REMOVE}")
 
 
 def _planned(column: GridActivity) -> tuple[str, datetime, datetime]:

@@ -1,5 +1,6 @@
 """Importing a session's suggestions, and replies: a unit's own, or those that the office got on paper."""
 
+from collections.abc import Iterable
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast
@@ -17,12 +18,13 @@ from evaluation.base.core.errors import DayInFuture, DayTooEarly
 from evaluation.base.core.recording import recording
 from evaluation.base.roster.errors import PreviewGone
 from evaluation.base.roster.importing.differences import Row
-from evaluation.base.roster.importing.importer import Importer, Saved, check_not_built_on
+from evaluation.base.roster.importing.importer import Importer, Saved, check_not_built_on, sheets_in
+from evaluation.base.roster.importing.on_record import OnRecord, identifying_only
 from evaluation.base.roster.importing.replacing import History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Membership, TableImport
 from evaluation.base.roster.saving.undoing import Removal
 from evaluation.base.table_reader.layouts import Layout
-from evaluation.base.table_reader.records import Reading, Record, read_records
+from evaluation.base.table_reader.records import Reading, Record, read_records, records_of
 from evaluation.work.duty.records.repeats import count_later_rows
 from evaluation.work.suggestion.actions.correcting import (
     check_corrections_untouched,
@@ -49,6 +51,7 @@ from evaluation.work.suggestion.intake.corrections import (
     correction_of,
     pair_rows,
 )
+from evaluation.work.suggestion.intake.on_record import suggestions_on_record
 from evaluation.work.suggestion.intake.outcomes import Outcome, outcome_columns
 from evaluation.work.suggestion.models import Intake, Suggestion
 from evaluation.work.suggestion.queries import RuleBook
@@ -214,12 +217,15 @@ class SuggestionsImporter(ReplacingImporter):
 
         Where none has any, it is the one in the list's title.
         """
-        rows = [record.values for record in self.read(data, checked=False).records]
+        reading = records_of(sheets_in(data), identifying_only(self.layout), self.remembered())
+        rows = [record.values for record in reading.records]
         days = [cast("date | None", row["raised_on"]) or raised_on for row in rows]
-        keys = {(row["number"], row["title"], day.year) for row, day in zip(rows, days, strict=True) if day}
+        keys = {(row["number"], row["title"], day and day.year) for row, day in zip(rows, days, strict=True)}
         alike = Suggestion.objects.filter(congress=self.by.congress_id, title__in=[row["title"] for row in rows])
         stored = alike.filter(kind=Kind.SUGGESTION).values_list("series", "number", "title", "made_at__year")
-        matches = [series for series, *key in stored if tuple(key) in keys]
+        matches = [
+            series for series, number, title, year in stored if keys & {(number, title, year), (number, title, None)}
+        ]
         if not matches:
             return self._series_in_title(data)
         sessions = set(matches) - set(map(between_after, matches))
@@ -228,13 +234,18 @@ class SuggestionsImporter(ReplacingImporter):
     def _series_in_title(self, data: bytes) -> str:
         """As it is spelled on record, if it is."""
         titles: list[str] = []
-        read_records(data, replace(self.layout, complete=lambda reader: titles.append(reader.header.title)))
+        read_records(
+            data, replace(identifying_only(self.layout), complete=lambda reader: titles.append(reader.header.title))
+        )
         if len(named := sessions_in(" ".join(titles))) != 1:
             return ""
         known = (
             Suggestion.objects.filter(congress=self.by.congress_id).order_by("series").values_list("series", flat=True)
         )
         return next((one for one in known.distinct() if sessions_in(one) == named), min(named))
+
+    def on_record(self, reading: Reading) -> Iterable[OnRecord]:
+        return suggestions_on_record(reading, self.intake)
 
     def check(self, reading: Reading) -> None:
         self._as_read = list(reading.findings.all)

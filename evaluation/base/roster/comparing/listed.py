@@ -42,6 +42,8 @@ def compare_listed(
 def _with_votes(row: Row, person: ListedPerson | None, answers: Answers) -> Row:
     if answer := answers.get(f"votes:{row.row}"):
         return replace(row, votes=answer == "yes")
+    if person is not None and not row.entitlement.words and row.entitlement.votes:
+        row = replace(row, entitlement=replace(row.entitlement, votes=person.votes_in_table))  # nothing is said
     if person is not None and person.votes_in_table == row.entitlement.votes:
         return replace(row, votes=person.votes)  # the table says nothing new, so what people set by hand stays
     return row

@@ -101,6 +101,15 @@ def compare_part(replaced: Sequence[Row], others: Sequence[Row], listed: Sequenc
     return replace(whole, gone=[], staying=[(before, after) for before, after in whole.staying if after])
 
 
+def pairs_of(stored: Sequence[Row], listed: Sequence[Row], *, loosely: bool) -> list[tuple[Row, Row]]:
+    """Pair the rows that have the same key, and then, `loosely`, the rest by their looser keys."""
+    pairs, stored, listed = _pair(stored, listed, lambda row: row.key)
+    for level in range(max((len(row.alike) for row in listed), default=0) if loosely else 0):
+        alike, stored, listed = _pair(stored, listed, partial(_likeness, level))
+        pairs += alike
+    return pairs
+
+
 def overwritten(stored: Sequence[Row], listed: Sequence[Row]) -> list[Overwritten]:
     """Return the stored rows that have the key of a row of the file, and other cells."""
     cells = {row.key: row.cells for row in stored}

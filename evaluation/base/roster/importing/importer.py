@@ -2,7 +2,7 @@
 
 from abc import ABC, abstractmethod
 from collections import Counter, defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
@@ -26,7 +26,7 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.namesakes import Namesake, Namesakes
 from evaluation.base.table_reader.records import Reading, records_of
-from evaluation.base.table_reader.sheets import UnreadableFile, open_file
+from evaluation.base.table_reader.sheets import Sheet, UnreadableFile, open_file
 
 _MOST = 0.75  # of a file's days, for it to be about their year
 
@@ -156,12 +156,14 @@ class Importer(ABC):
         known = self.known_answers().values_list("question", "answer")
         return {key: answer for key, answer in known if self.remembers(key)}
 
-    def read(self, data: bytes, answers: dict[str, str] | None = None, *, checked: bool = True) -> Reading:
+    def read(
+        self, data: bytes, answers: dict[str, str] | None = None, *, checked: bool = True, replacing: bool = False
+    ) -> Reading:
         """Read a file, with what this office answered before. Only a `checked` one may be shown or saved.
 
         Raises UnreadableTable.
         """
-        reading = self._read(data, self.remembered() | (answers or {}))
+        reading = replace(self._read(data, self.remembered() | (answers or {})), replacing=replacing)
         if checked:
             fill_in(reading, list(self.on_record(reading)))
             self.check(reading)
@@ -169,10 +171,7 @@ class Importer(ABC):
 
     def _read(self, data: bytes, answers: dict[str, str]) -> Reading:
         """Return what the file itself says. A list about stored rows needs only what identifies them."""
-        try:
-            sheets = open_file(data)
-        except UnreadableFile as unreadable:
-            raise UnreadableTable.of(unreadable) from unreadable
+        sheets = sheets_in(data)
         shared = {name: people for name, people in self.namesakes.items() if len(people) > 1}
         layout = replace(self.layout, printed=self.printed, spellings=self.spellings, namesakes=shared)
         reading = records_of(sheets, layout, answers)
@@ -185,6 +184,14 @@ class Importer(ABC):
                 demand_needed(short)
                 return short
         return reading
+
+
+def sheets_in(data: bytes) -> Sequence[Sheet]:
+    """Open a file. Raises UnreadableTable."""
+    try:
+        return open_file(data)
+    except UnreadableFile as unreadable:
+        raise UnreadableTable.of(unreadable) from unreadable
 
 
 def year_of_most(days: Iterable[object]) -> int | None:

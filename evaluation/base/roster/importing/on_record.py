@@ -25,20 +25,19 @@ class OnRecord(NamedTuple):
     lasting: Collection[str] = ()
 
 
-def completed(reading: Reading, row: OnRecord, *, replacing: bool = False) -> Record:
+def completed(reading: Reading, row: OnRecord) -> Record:
     """Return the record with the stored value in each field about which the file says nothing."""
-    kept = {field: row.values[field] for field in _unsaid(reading, row, replacing=replacing)}
+    kept = {field: row.values[field] for field in _unsaid(reading, row)}
     return replace(row.record, values=row.record.values | kept)
 
 
-def fill_in(reading: Reading, rows: Sequence[OnRecord], *, replacing: bool = False) -> None:
+def fill_in(reading: Reading, rows: Sequence[OnRecord]) -> None:
     """Complete the records in place, and drop the errors about the empty cells that now have a value."""
     findings, filled = reading.findings, set()
     for row in rows:
-        for field in list(_unsaid(reading, row, replacing=replacing)):
+        for field in list(_unsaid(reading, row)):
             row.record.values[field] = row.values[field]
             filled.add((row.record.row, field))
-            findings.has_kept_cells |= field in row.record.columns and bool(row.values[field])
     findings.keep_only(
         finding
         for finding in findings.all
@@ -63,9 +62,9 @@ def demand_needed(reading: Reading) -> None:
                 reading.findings.error("value_missing", record.row, reading.word(field), field=field)
 
 
-def _unsaid(reading: Reading, row: OnRecord, *, replacing: bool) -> Iterator[str]:
+def _unsaid(reading: Reading, row: OnRecord) -> Iterator[str]:
     record = row.record
-    removable = record.columns - {*row.lasting} if replacing else frozenset()
+    removable = record.columns - {*row.lasting} if reading.replacing else frozenset()
     removable -= {column.field for column in reading.layout.columns if column.needed}
     for field, stored in row.values.items():
         if stored not in (None, "", ()) and field not in removable and not reading.says(record, field):

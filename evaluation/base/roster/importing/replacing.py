@@ -23,7 +23,6 @@ from evaluation.base.roster.importing.differences import (
     overwritten,
 )
 from evaluation.base.roster.importing.importer import Importer, Saved, check_not_built_on
-from evaluation.base.roster.importing.on_record import fill_in
 from evaluation.base.roster.models import TableImport
 from evaluation.base.roster.saving.undoing import Removal, put_back
 from evaluation.base.roster.transitions import UNDO_TABLE_IMPORT
@@ -84,24 +83,14 @@ class ReplacingImporter(Importer):
     overwrites: ClassVar[bool] = True  # whether adding writes over a stored row with the same key, or leaves it alone
     _data = b""  # the file that was read last
 
-    def read(self, data: bytes, answers: dict[str, str] | None = None, *, checked: bool = True) -> Reading:
-        reading = super().read(data, answers, checked=checked)
+    def read(
+        self, data: bytes, answers: dict[str, str] | None = None, *, checked: bool = True, replacing: bool = False
+    ) -> Reading:
+        reading = super().read(data, answers, checked=checked, replacing=replacing)
         self._data = data
-        if checked:
-            self._list_overwritten(reading)
-        return reading
-
-    def _read_as_whole(self, added: Reading) -> Reading:
-        """Read the file again as one that replaces, where an empty cell removes the stored value."""
-        reading = self._read(self._data, added.findings.answers)
-        fill_in(reading, list(self.on_record(reading)), replacing=True)
-        self.check(reading)
-        self._list_overwritten(reading)
-        return reading
-
-    def _list_overwritten(self, reading: Reading) -> None:
-        if self.overwrites and not reading.errors:
+        if checked and self.overwrites and not reading.errors:
             reading.overwritten[:] = overwritten(*self.rows_to_compare(reading, ()))
+        return reading
 
     def imports(self) -> QuerySet[TableImport]:
         """Those of the same file in earlier versions, whatever became of them."""
@@ -187,8 +176,8 @@ class ReplacingImporter(Importer):
         chosen = set(chosen) & owners - {0}
         if not chosen:
             return Replacement(reading, offered, [])
-        if reading.findings.has_kept_cells and not in_part:
-            reading = self._read_as_whole(reading)
+        if not in_part:
+            reading = self.read(self._data, reading.findings.answers, replacing=True)
             stored, listed = self.rows_to_compare(reading, history)
         findings = copy(reading.findings)
         findings.keep_only(finding for finding in findings.all if "adding" not in finding.facts)

@@ -24,6 +24,7 @@ LEVELS_IN_DOUBT = frozenset({"", Level.TOWN})  # what a plain list is taken in a
 _Result = NamedResult | UnnamedTotal
 _WAYS = (columns.ORALLY, columns.IN_WRITING)
 _DETAILS = {"constituency": columns.CONSTITUENCY, "delivery": columns.DELIVERY, "day": columns.DAY}
+_OF_A_RESULT = {"voters": "参评人数", "votes": "票数", "abstained": "弃权", "grade": "等次"}
 
 
 def lacking(later: Contents, earlier: Contents) -> list[str]:
@@ -39,9 +40,9 @@ def lacking(later: Contents, earlier: Contents) -> list[str]:
         words += [
             f"{columns.LEVEL_WORDS[before.level] * bool(before.level)}{column.words[0]}"
             for column in columns.LEVEL_FIGURES
-            if column not in _WAYS
-            and getattr(before, column.field)
+            if getattr(before, column.field)
             and all(getattr(row, column.field) is None for row in now)
+            and (column not in _WAYS or any(row.reported == before.reported for row in now))
         ]
     if names := [row.name for row in earlier.named if not any(map(row.may_be, later.named))]:
         words.append(f"述职代表名单（{'、'.join(dict.fromkeys(names))}）")
@@ -52,8 +53,16 @@ def lacking(later: Contents, earlier: Contents) -> list[str]:
         and any(getattr(row, field) for row in earlier.named)
         and not any(getattr(row, field) for row in later.named)
     ]
+    words += _lacking_in_results(later, earlier)
     lost = _size(_results(earlier)) - min(_size(_beside(earlier, later)), _size(_beside(later, earlier)))
     return words + [f"{lost}人的测评结果"] * (lost > 0)
+
+
+def _lacking_in_results(later: Contents, earlier: Contents) -> list[str]:
+    """Name the columns that the earlier results by name have, and none of the later ones."""
+    now, before = ([row for row in each.named if row.votes or row.grade] for each in (later, earlier))
+    unsaid = [field for field in _OF_A_RESULT if now and all(getattr(row, field) in {None, "", ()} for row in now)]
+    return [_OF_A_RESULT[field] for field in unsaid if any(getattr(row, field) for row in before)]
 
 
 def completed(later: Contents, earlier: Contents) -> Contents | None:

@@ -26,6 +26,7 @@ from evaluation.base.roster.saving.undoing import (
 )
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Reading, read_records
+from evaluation.outcomes.appraisal.sheets.year_columns import lacks_column_for
 from evaluation.outcomes.figures.term.actions import SAVED, import_reports
 from evaluation.outcomes.figures.term.columns import DONE, OPEN, REPORTS, Votes
 from evaluation.outcomes.figures.term.former_deputies import take_in, take_out
@@ -93,6 +94,8 @@ class ReportsImporter(ReplacingImporter):
         keys, stored = {row.key for row in listed}, []
         of_other_days = Counter(_seat_and_year(report) for _record, report in reports if not report.pk)
         for report in self.rows.filter(is_listed=True).select_related("mandate__deputy").order_by("pk"):
+            if lacks_column_for(reading, report.year):
+                continue
             known = left.get(str(report.pk))
             row = _row(report, (report, known.before if known else None))
             row.imported = known.imported if known else 0
@@ -112,7 +115,7 @@ class ReportsImporter(ReplacingImporter):
         for place, record in enumerate(reading.records):
             if stored := moved.get(id(record)):
                 about = OnRecord(record, values_of(stored, record) | {CORRECTS: stored.pk})
-                reading.records[place] = completed(reading, about, replacing=True)
+                reading.records[place] = completed(reading, about)
         earlier = list(reading.findings.all)
         corrections = [record for record in reading.records if CORRECTS in record.values]
         corrected = ReportList(replace(reading, records=corrections), self.by.congress)

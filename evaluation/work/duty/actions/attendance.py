@@ -1,9 +1,7 @@
 """Recording attendance from a checklist, a sentence, a spreadsheet or a check-in."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
-from copy import copy
-from dataclasses import replace
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from django.urls import reverse
@@ -19,15 +17,17 @@ from evaluation.base.core.recording import (
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_words
+from evaluation.base.roster.importing.on_record import OnRecord
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.seats.holding import seated, seats_of
 from evaluation.base.roster.states import Role
-from evaluation.base.table_reader.records import Reading, Record
+from evaluation.base.table_reader.records import Reading
 from evaluation.work.duty.attendance.seating import count_list, is_listed
-from evaluation.work.duty.attendance.sheet import mark_of
+from evaluation.work.duty.attendance.sheet import COLUMNS_THAT_SAY, mark_of
 from evaluation.work.duty.attendance.sums import sum_up
 from evaluation.work.duty.attendance.text import Mark, read_line
+from evaluation.work.duty.attendance.words import LEAVE
 from evaluation.work.duty.errors import NotStarted, NotUnderstood
 from evaluation.work.duty.models import Activity, Attendance
 from evaluation.work.duty.records.mandates import serving_on
@@ -75,15 +75,13 @@ def record_sentence(*, activity: Activity, by: Membership, line: str) -> Activit
 def marks_in(reading: Reading, activity: Activity) -> dict[int, Mark]:
     """Mandate ID → mark. Guests who are no deputies are skipped; any other unknown name is added to the errors."""
     people, marks = _people(activity), {}
-    recorded = {attendance.mandate_id: attendance for attendance in activity.attendances.exclude(presence="")}
     first_rows: dict[object, int] = {}
     for record in list(reading.records):
         name = str(record.values["name"] or "")
         known = people.get(name, [])
         if len(known) == 1:
             reading.refuse_repeat(record, known[0], first_rows)
-            earlier = recorded.get(known[0])
-            marks[known[0]] = _mark_over(earlier, record, reading) if earlier else mark_of(record)
+            marks[known[0]] = mark_of(record)
         elif not known and record.values["guest"]:
             reading.skip(record, "guest")
         elif name:
@@ -91,17 +89,23 @@ def marks_in(reading: Reading, activity: Activity) -> dict[int, Mark]:
     return marks
 
 
-def _mark_over(earlier: Attendance, record: Record, reading: Reading) -> Mark:
-    """The mark of somebody already recorded, with a warning if it differs. Without a 发言 column a speech stays."""
-    mark, after = mark_of(record), copy(earlier)
-    if mark.presence in THERE and not any(use.field == "spoke" for use in reading.findings.columns):
-        mark = replace(mark, spoke=mark.spoke or earlier.spoke)
-    if record.values["presence"]:
-        _mark(after, mark)
-    if _as_shown(after) != _as_shown(earlier):
-        about = {"name": str(record.values["name"]), "before": _as_shown(earlier), "after": _as_shown(after)}
-        reading.findings.warn("record_replaced", record.row, **about)
-    return mark
+def attendance_on_record(reading: Reading, activity: Activity) -> Iterator[OnRecord]:
+    """Yield the rows about deputies who are recorded already, each with what is recorded and fits the row."""
+    people = _people(activity)
+    recorded = {attendance.mandate_id: attendance for attendance in activity.attendances.exclude(presence="")}
+    for record in reading.records:
+        mandates = people.get(str(record.values["name"]), [])
+        if len(mandates) != 1 or not (stored := recorded.get(mandates[0])):
+            continue
+        is_on_leave = stored.presence == Presence.ABSENT and stored.answer == Answer.EXCUSED
+        presence = LEAVE if is_on_leave else stored.presence
+        if record.values["spoke"] and presence not in THERE:  # who spoke was there
+            continue
+        is_emptied = reading.replacing and record.columns & COLUMNS_THAT_SAY[presence]
+        values: dict[str, object] = {} if is_emptied or reading.says(record, "presence") else {"presence": presence}
+        if values.get("presence", record.values["presence"]) in THERE:
+            values["spoke"] = stored.spoke
+        yield OnRecord(record, values, lasting={"presence"})
 
 
 def _as_shown(attendance: Attendance) -> str:

@@ -53,6 +53,7 @@ class GridCell:
 
     event: Event
     entry: Entry | None
+    is_blank: bool = False
 
     def __str__(self) -> str:
         return f"{self.event.title}：{WORDS[self.entry.presence] if self.entry else NOT_INVITED}"
@@ -176,7 +177,7 @@ def _cell(reader: ListReader, record: Record, place: int, event: Event, legend: 
         if _UNINVITED.fullmatch(said):
             return GridCell(event, None)
         if entry := legend.get(said) or _entry(said):
-            return GridCell(event, entry)
+            return GridCell(event, entry, is_blank=not text)
     question, choices = f"value:presence:{text[:60]}", "\n".join((NOT_INVITED, *CHOICES))
     if text:
         reader.findings.error(

@@ -2,6 +2,7 @@
 
 import re
 from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import date
 from typing import cast
@@ -40,6 +41,7 @@ class GridActivity:
     activity: Activity | None
     marks: dict[int, Mark] = field(default_factory=dict)  # by mandate ID
     uninvited: list[int] = field(default_factory=list)
+    blank: list[int] = field(default_factory=list)  # those of the marks that stand for an empty cell
 
 
 class GridCheck:
@@ -63,6 +65,8 @@ class GridCheck:
             if deputy := self._deputy(record, list(held)):
                 self._row(record, deputy, columns, held)
         self._match_near(list(columns.values()))
+        if not self.reading.replacing:
+            _keep_recorded(columns.values())
         saved = [column for column in columns.values() if column.marks]
         self._check_apart(saved)
         for column in saved:
@@ -158,6 +162,8 @@ class GridCheck:
                 column.uninvited.append(mandate)
             else:
                 column.marks[mandate] = mark
+                if cell.is_blank:
+                    column.blank.append(mandate)
                 came += mark.presence in THERE
         why = _("%(name)s was not a deputy at the time of %(events)s. These cells are left out.")
         why %= {"name": name, "events": join_words(unseated)}
@@ -198,11 +204,6 @@ class GridCheck:
         for about_recorded, reason, people in (
             (
                 1,
-                _("The grid replaces what was recorded for: %(names)s."),
-                [row for row in rows if _differs(row, column)],
-            ),
-            (
-                1,
                 _("Blank in the grid, but recorded or replied in the system, which stays: %(names)s."),
                 [row for row in rows if row.mandate_id in column.uninvited and (row.presence or row.answer)],
             ),
@@ -220,6 +221,15 @@ class GridCheck:
 
 def _cells(record: Record) -> tuple[GridCell, ...]:
     return cast("tuple[GridCell, ...]", record.values["marks"] or ())
+
+
+def _keep_recorded(columns: Iterable[GridActivity]) -> None:
+    """Leave out the empty cells of those who are recorded already."""
+    for column in columns:
+        if column.activity and column.blank:
+            recorded = column.activity.attendances.filter(mandate__in=column.blank).exclude(presence=Presence.UNKNOWN)
+            for mandate in recorded.values_list("mandate", flat=True):
+                del column.marks[mandate]
 
 
 def _is_near(column: GridActivity, activity: Activity) -> bool:

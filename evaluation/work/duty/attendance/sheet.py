@@ -26,6 +26,12 @@ CHOICES = ("出席", "迟到或早退", "请假", "缺席")
 TICKED = {"leave": Entry(LEAVE), "absent": Entry(ABSENT), "late": Entry(PARTLY), "spoke": Entry(spoke=True)}
 ABOUT = {"leave": "请?[病事公]?假", "absent": "缺[席勤]|旷会", "late": "(?:迟到|早退)+", "spoke": "发过?言"}
 SAYS_PRESENCE = ("presence", "signed")
+COLUMNS_THAT_SAY = {
+    PRESENT: {"presence", "signed"},
+    PARTLY: {"presence", "late"},
+    LEAVE: {"presence", "leave"},
+    ABSENT: {"presence", "absent"},
+}
 _TIME = re.compile(r".*\d{1,2}:\d\d(?::\d\d)?|\d{4}-\d\d-\d\d")
 
 
@@ -173,7 +179,10 @@ class _Rows:
                 "marks_conflicting", record.row, next(iter(cells), ""), words=words, field="presence"
             )
             return None
-        return said.pop() if said else PRESENT if any(entry.spoke for entry in entries) else self._unmarked(record)
+        if said:
+            return said.pop()
+        self.reader.findings.assumed.add((record.row, "presence"))
+        return PRESENT if any(entry.spoke for entry in entries) else self._unmarked(record)
 
     def _unmarked(self, record: Record) -> str | None:
         """An empty cell among ticks or signatures means absent. Among words it could mean anything."""

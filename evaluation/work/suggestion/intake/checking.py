@@ -24,7 +24,7 @@ from evaluation.base.roster.seats.holding import holds_seat
 from evaluation.base.table_reader.cells import squeezed
 from evaluation.base.table_reader.namesakes import answered, told_apart
 from evaluation.base.table_reader.records import Reading, Record
-from evaluation.work.suggestion.intake.columns import leaves_unnamed
+from evaluation.work.suggestion.intake.columns import leaves_unnamed, read_raisers
 from evaluation.work.suggestion.intake.differences import Differences
 from evaluation.work.suggestion.intake.outcomes import Outcome, OutcomeCheck
 from evaluation.work.suggestion.intake.texts import OPENING, number_of_file
@@ -71,7 +71,7 @@ class KnownRow:
     suggestion: Suggestion
     mandates: list[Mandate]
     raised_on: date
-    is_key: bool | None  # None: the list has no such column
+    is_key: bool | None  # None: the list does not say
     files: list[int] = field(default_factory=list)
     differing: list[str] = field(default_factory=list)
     as_written: str = ""
@@ -259,8 +259,21 @@ class ListCheck:
             self._error(record, "name", _("This session already has a suggestion with this number."), adding=1)
 
     def _is_key(self, record: Record) -> bool | None:
-        has_column = any(use.field == "is_key" for use in self.reading.findings.columns)
-        return bool(record.values.get("is_key")) if has_column or record.values.get("is_key") else None
+        is_said = self.reading.says(record, "is_key") or (self.reading.replacing and "is_key" in record.columns)
+        return bool(record.values["is_key"]) if is_said else None
+
+    @cached_property
+    def lists_co_signers(self) -> bool:
+        """Return whether a row that names only its lead deputy removes the others."""
+        records = self.reading.records if self.reading.replacing else []
+        raisers = (read_raisers(self.reading.cell(f"cell:{record.row}:raisers")) or () for record in records)
+        return any("co_signers" in record.columns for record in records) or any(len(names) > 1 for names in raisers)
+
+    @cached_property
+    def lists_supporting_units(self) -> bool:
+        """Return whether a row that names only its lead unit removes the others."""
+        records = self.reading.records if self.reading.replacing else []
+        return any("supporting" in record.columns or len(self.units.named(record)) > 1 for record in records)
 
     def _supervision(self) -> str:
         """Who supervises key suggestions. The office is asked once."""

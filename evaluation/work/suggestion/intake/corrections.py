@@ -11,7 +11,7 @@ from copy import copy
 from dataclasses import dataclass, field
 from datetime import date
 from difflib import SequenceMatcher
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
@@ -48,6 +48,7 @@ from evaluation.work.suggestion.transitions import (
 )
 from evaluation.work.suggestion.wording import STEPS
 
+Named = TypeVar("Named", Mandate, str)
 ALIKE = 0.6  # of two titles, for one to be a correction of the other
 _MARKS = {NAME_KEY.name, CONFINE.name}  # steps that rest on nothing that a list says
 _RATING_COLUMNS = {"process", "result", "reason", "rated_on"}
@@ -234,11 +235,14 @@ def _said(known: KnownRow, stored: StoredSuggestion, checking: ListCheck) -> Par
     values: dict[str, Any] = known.record.values
     before, intake = stored.particulars, checking.intake
     units = tuple(checking.units.named(known.record)) or before.units
+    if not checking.lists_supporting_units:
+        units = _with_others(units, before.units)
+    raisers = known.mandates if checking.lists_co_signers else _with_others(known.mandates, before.mandates)
     accepted_on = intake.accepted_on or (before.accepted_on if before.accepted_on > before.raised_on else None)
     handed_over_on = (values["handed_over_on"] or intake.handed_over_on) if units else None
     texts = IntakeFile.objects.filter(pk__in=known.files).exclude(text="").values_list("text", flat=True)
     text = "\n".join(texts if known.files else ()) or ("" if stored.scans else values["text"])
-    mandates = known.mandates[0], *sorted(known.mandates[1:], key=lambda mandate: mandate.pk)
+    mandates = raisers[0], *sorted(raisers[1:], key=lambda mandate: mandate.pk)
     return Particulars(
         clean_text(values["title"], 100),
         mandates,
@@ -251,6 +255,11 @@ def _said(known: KnownRow, stored: StoredSuggestion, checking: ListCheck) -> Par
         parts_of(text, values["title"]) if text else before.parts,
         checking.reply_by(known.record, handed_over_on or before.handed_over_on or known.raised_on) or before.reply_by,
     )
+
+
+def _with_others(said: Sequence[Named], stored: Sequence[Named]) -> tuple[Named, ...]:
+    """Return those whom a row names. If that is only the lead, the others stay as they are stored."""
+    return tuple(dict.fromkeys([*said, *stored[1:]] if len(said) == 1 else said))
 
 
 def _reassigns(said: Particulars, stored: StoredSuggestion) -> bool:

@@ -114,6 +114,14 @@ def test_an_overview_adds_a_reply_to_the_same_suggestion_and_its_correction_chan
     assert (undo(clerk, done), Reply.objects.get().text) == (302, "已修")
 
 
+@pytest.mark.parametrize(("head", "row", "series"), [(HEAD[:2], LAMPS[:2], ""), (HEAD[:1], LAMPS[:1], "三次会议")])
+def test_a_handling_list_needs_only_what_identifies_its_suggestions(clerk, head, row, series):
+    upload(clerk, LAMPS, BUS, handed_over_on="2026-02-02").add()
+    head, row = (*head, "答复日期", "答复内容"), (*row, "2026-04-01", "已修")
+    upload(clerk, row, head=head, series=series, raised_on="").add()
+    assert (Reply.objects.get().suggestion.title, titles()) == (LAMPS[1], [LAMPS[1], BUS[1]])
+
+
 def test_a_worker_replaces_a_long_list(clerk, monkeypatch):
     upload(clerk, LAMPS, BUS, CANAL).add()
     monkeypatch.setattr(SuggestionsImporter, "at_once", 1)

@@ -34,12 +34,41 @@ def test_totals_and_a_list_make_the_same_whole_in_either_order():
     whole = replace(TOTALS, named=LIST.named, unnamed=())
     assert completed(TOTALS, LIST) == completed(LIST, TOTALS) == whole
     assert lacking(TOTALS, LIST) == ["述职代表名单（石晚晴、闻书远）"]
-    assert lacking(LIST, TOTALS) == ["评议会场次", "参加选民人次", "区级代表总数", "区级本届已述职人数"]
+    assert lacking(LIST, TOTALS) == [
+        "评议会场次",
+        "参加选民人次",
+        "区级代表总数",
+        "区级其中口头述职",
+        "区级本届已述职人数",
+    ]
 
 
 def test_other_totals_take_the_place_of_the_results_and_the_names_stay():
     corrected = replace(TOTALS, unnamed=(total(40),))
     assert completed(corrected, LIST) == replace(corrected, named=(named("石晚晴"), named("闻书远")))
+
+
+def without_each_column(contents):
+    """Yield the return once for each column, with that one left blank."""
+    (level,), (row,) = contents.levels, contents.named
+    for field in ("meetings", "voters", "problems_raised", "problems_solved"):
+        yield replace(contents, **{field: None})
+    for field in ("deputies", "reported", "reported_in_term"):
+        yield replace(contents, levels=(replace(level, **{field: None}),))
+    yield replace(contents, levels=(replace(level, orally=None, in_writing=None),))
+    blank = named(row.name)
+    for field in ("constituency", "delivery", "day", "voters", "votes", "abstained", "grade"):
+        yield replace(contents, named=(replace(row, **{field: getattr(blank, field)}),))
+
+
+def test_whichever_column_a_later_return_lacks_the_clerk_is_asked_and_joining_erases_nothing():
+    details = {"constituency": "石桥", "delivery": "oral", "day": date(2026, 11, 5), "voters": 30, "abstained": 1}
+    row = replace(named("石晚晴", counts=votes(20)), grade="满意", **details)
+    figures = LevelFigures("district", 6, 1, 1, 0, 4)
+    whole = Contents("青禾镇人大", 2026, 1, 30, (figures,), (row,), problems_raised=5, problems_solved=3)
+    for later in without_each_column(whole):
+        assert lacking(later, whole), later
+        assert completed(later, whole) == whole, later
 
 
 def listing(*rows):

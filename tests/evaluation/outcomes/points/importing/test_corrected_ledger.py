@@ -183,6 +183,8 @@ def test_a_corrected_grid_moves_one_activity_removes_another_and_keeps_a_later_e
     first.save()
     record_sentence(activity=Activity.objects.get(kind="session"), by=people.insider, line="苏映荷请假")
     preview = grid(clerk, ("姓名", "1月21日至22日人代会"), (ME, "√"), ("苏映荷", "√")).answer("同一次活动")
+    assert "删除" not in dict(preview.changes), "the activity without a column stays until the clerk says otherwise"
+    preview.answer("删除")
     assert ("保持不变", "苏映荷") in preview.changes
     assert preview.page.changes.totals == [(ME, "2", "1"), ("苏映荷", "1", "0")]
     done = preview.replace()
@@ -235,6 +237,14 @@ def test_leave_that_was_entered_by_hand_is_listed_against_the_grid_s_absence(peo
     assert preview.changes == [("保持不变", ME)]
     preview.replace()
     assert Attendance.objects.get(mandate=people.deputy_mandate).answer == "excused"
+
+
+@pytest.mark.parametrize(("way", "presence"), [("add", "present"), ("replace", "absent")])
+def test_an_empty_cell_of_a_grid_changes_an_entry_only_when_the_grid_replaces(people, clerk, way, presence):
+    head = "姓名", "5月18日调研"
+    grid(clerk, head, (ME, "出席"), ("苏映荷", "出席")).add()
+    getattr(grid(clerk, head, (ME, ""), ("苏映荷", "出席")).answer("缺席"), way)()
+    assert Attendance.objects.get(mandate=people.deputy_mandate).presence == presence
 
 
 def test_a_deputy_s_lines_show_the_corrected_day_and_no_leave_that_was_corrected(people, clerk):

@@ -18,6 +18,7 @@ from documents.forms.limits import LongTextField
 from evaluation.base.core.forms.scans import ScansField
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.forms.deputies import clean_name
+from evaluation.base.roster.forms.named_deputies import mandates_named
 from evaluation.base.roster.forms.office import EndsTermForm
 from evaluation.base.roster.models import Deputy, Mandate, Membership, Term
 from evaluation.base.roster.seats.holding import start_of
@@ -27,7 +28,6 @@ from evaluation.outcomes.succession.grounds import Grounds
 from evaluation.outcomes.succession.models import ExitStep
 from evaluation.outcomes.succession.staffing import Team
 from evaluation.outcomes.succession.states import ExitState
-from evaluation.work.station.forms import mandates_named
 
 ANOTHER = "another"
 LABELS: dict[str, dict[str, Promise]] = {

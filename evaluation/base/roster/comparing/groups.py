@@ -1,7 +1,7 @@
 """A table that lacks a group, and has most of its members under one new name, may have renamed it."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from documents.spelling import comparable
@@ -49,6 +49,7 @@ def group_questions(
 
 def _members(congress: Congress, kind: Kind) -> dict[str, set[str]]:
     """Return each group's voter representatives, or its deputies of the latest term that has a roster."""
+    rows: Iterable[tuple[str, str]]
     if kind == "voters":
         rows = VoterRep.objects.filter(congress=congress, group__isnull=False).values_list("group__name", "name")
     else:

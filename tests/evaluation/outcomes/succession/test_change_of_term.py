@@ -12,6 +12,7 @@ from evaluation.base.core.errors import DayInFuture, DayTooEarly
 from evaluation.base.roster.actions.mandates import add_deputy, end_mandate, resume_mandate
 from evaluation.base.roster.errors import TermBackwards
 from evaluation.base.roster.models import Deputy, Mandate, Term
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.outcomes.figures.statistics import all_parts
 from evaluation.outcomes.public.models import Site
 from evaluation.outcomes.succession import errors
@@ -144,7 +145,7 @@ def test_the_handover_list_has_concerns_and_reply_deadlines(people, station):
     assert [(row[1], row[4].strftime("%Y-%m")) for row in rows] == [("建议", "2027-03"), ("群众意见", "2026-12")]
 
 
-def test_the_handover_list_tells_namesakes_apart_and_says_who_has_left(people, signed_in):
+def test_the_handover_list_says_who_has_left_though_a_namesake_was_elected(people, signed_in):
     by, unit = people.insider, make_department(people.insider)
     hand_over(submit(suggestion=make_suggestion(people.deputy), by=people.deputy), by, unit)
     header, namesake = ("姓名", "性别", "代表小组", "选区"), ("唐小溪", "男", "西片组", "西1选区")
@@ -153,9 +154,10 @@ def test_the_handover_list_tells_namesakes_apart_and_says_who_has_left(people, s
     take(people, workbook(header, namesake), person_2="0")
     heading, (cells,) = Checklist(by).sheet()
     row, name = dict(zip(heading, cells, strict=True)), Mandate.objects.get(pk=people.deputy_mandate.pk).deputy
-    assert row["代表"] == name.distinct_name != "唐小溪"
+    assert row["代表"] == "唐小溪" != name.distinct_name
     assert (row["是否在任"], row["承办单位"], row["编号"][-3:]) == ("已离任", "交通运输局", "第1号")
-    assert name.distinct_name in signed_in(by).get(reverse("suggestions")).text
+    page = signed_in(by).get(reverse("suggestions")).text
+    assert ("唐小溪" in page, name.distinct_name in page) == (True, False)
 
 
 @pytest.mark.slow
@@ -243,5 +245,7 @@ def test_the_handover_list_knows_that_a_namesake_with_a_new_post_still_serves(pe
     Deputy.objects.filter(pk=mandate.deputy_id).update(employer_title="小学校长")
     change_term(congress=people.town, number=16, started_on=date(2026, 12, 26), by=people.insider)
     Mandate.objects.create(deputy=mandate.deputy, term=people.town.terms.get(number=16), level=mandate.level)
-    Deputy.objects.filter(pk=mandate.deputy_id).update(employer_title="副局长", mark="副局长")
+    Deputy.objects.filter(pk=mandate.deputy_id).update(employer_title="副局长")
+    make_deputy(people.town, people.term, "唐小溪")
+    mark_namesakes(people.town)
     assert [(row[0], row[-2]) for row in Checklist(people.insider).sheet()[1]] == [("唐小溪（小学校长）", "在任")]

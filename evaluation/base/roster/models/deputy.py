@@ -192,12 +192,6 @@ class PriorReport(models.Model):
 
     class Meta:
         ordering = ["year", "day"]
-        constraints = [
-            models.UniqueConstraint(fields=["mandate", "year", "day"], name="prior_once_a_day"),
-            models.UniqueConstraint(
-                fields=["mandate", "year"], condition=models.Q(day=None), name="prior_once_undated"
-            ),
-        ]
 
     def __str__(self) -> str:
         return str(self.year)

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 
-from django.db.models import Q, QuerySet
+from django.db.models import F, Q, QuerySet
 
 from evaluation.base.core.models import AuditEvent
 from evaluation.base.roster.models import Congress, Membership, PriorReport
@@ -146,7 +146,7 @@ def _imported(
     reports = reports.exclude(mandate__level__in=below).select_related("mandate__deputy", "mandate__constituency")
     rows = {
         (report.mandate.deputy_id, report.mandate.level): _imported_row(congress.name, report)
-        for report in reports.order_by("pk")
+        for report in reports.order_by(F("day").asc(nulls_first=True), "pk")  # the last of a year counts
     }
     rated = {deputy for (deputy, _level), row in rows.items() if row.votes or row.grade}
     if reader and rated and not rated.isdisjoint(deputies_behind(reader.user)):

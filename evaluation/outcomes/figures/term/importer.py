@@ -6,10 +6,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
+from django.db.models import Count
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from evaluation.base.roster.errors import ImportBuiltOn
 from evaluation.base.roster.importing.differences import Row
 from evaluation.base.roster.importing.importer import Saved
 from evaluation.base.roster.importing.on_record import OnRecord, completed
@@ -135,6 +137,13 @@ class ReportsImporter(ReplacingImporter):
         for pk, before in gone.items():
             if before is not None:
                 removal.update(self.rows.filter(pk=pk), **dict(zip(SAVED, before, strict=True)))
+
+    def put_back(self, done: TableImport) -> None:
+        """Raises ImportBuiltOn also if a report that comes back has since been imported again."""
+        super().put_back(done)
+        alike = self.rows.filter(is_listed=True).order_by().values("mandate", "year", "day")
+        if alike.annotate(count=Count("pk")).filter(count__gt=1).exists():
+            raise ImportBuiltOn
 
     def check_undo(self, done: TableImport) -> None:
         check_unchanged(self.rows, SAVED, _changes(done))

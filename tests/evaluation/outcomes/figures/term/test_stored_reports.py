@@ -5,7 +5,9 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from evaluation.base.roster.models import Deputy, Mandate, PriorReport
+from evaluation.base.roster.actions.table_imports import undo_table_import
+from evaluation.base.roster.errors import ImportBuiltOn
+from evaluation.base.roster.models import Deputy, Mandate, PriorReport, TableImport
 from evaluation.base.roster.wording import reason_of
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from evaluation.outcomes.figures.importers import ReportsImporter
@@ -85,6 +87,16 @@ def test_a_replacement_corrects_a_day_and_keeps_what_it_has_no_column_for(people
     replace_with(clerk, "年度,姓名,述职日期\n2025,唐小溪,2025-10-16\n2025,苏映荷,")
     assert stored(people) == [STORED | {"day": date(2025, 10, 16)}]
     undo(clerk)
+    assert stored(people) == [STORED]
+
+
+def test_undoing_a_replacement_does_not_bring_back_a_report_that_was_imported_again(people, clerk):
+    send(clerk, LIST)
+    replace_with(clerk, HEAD + "2025,苏映荷,,,,,,满意,,")
+    replacement = TableImport.objects.latest("pk")
+    send(clerk, LIST)
+    with pytest.raises(ImportBuiltOn):
+        undo_table_import(done=replacement, by=people.insider)
     assert stored(people) == [STORED]
 
 

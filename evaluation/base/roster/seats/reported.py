@@ -11,11 +11,10 @@ from datetime import date
 from enum import StrEnum
 from typing import Any, NamedTuple
 
-from django.db.models import F, Q, QuerySet, Value
+from django.db.models import Q, QuerySet, Value
 
 from evaluation.base.roster.hooks import REPORT_SOURCES
 from evaluation.base.roster.models import Mandate, Membership, PriorReport
-from evaluation.base.roster.queries.visible import result_is_readable
 from evaluation.base.roster.seats.own_terms import Service, services
 
 Mandates = Collection[int] | QuerySet[Mandate]
@@ -168,11 +167,6 @@ def years_covered(rows: Iterable[tuple[int, int]], served: Mapping[int, Service]
     return defaultdict(set, own)
 
 
-def filed_result_is_readable(reader: Membership | None) -> Any:
-    """Return `result_is_readable` for the reader of `reports_of`, who may be nobody."""
-    return result_is_readable(reader) if reader else Value(value=True)
-
-
 def outcome_of(prior: PriorReport) -> Outcome:
     """Return what an imported row says of the result."""
     counts = dict(prior.votes)
@@ -188,25 +182,3 @@ def grades_imported(congress_id: int, year: int) -> set[str]:
     rows = PriorReport.objects.filter(mandate__term__congress=congress_id, year=year).order_by()
     headings = {grade for votes in rows.values_list("votes", flat=True).distinct() for grade, _count in votes}
     return headings - {ABSTAINED, INVALID}
-
-
-def _imported_rows() -> QuerySet[Any]:
-    return PriorReport.objects.annotate(report_year=F("year"))
-
-
-def _read_imported(rows: QuerySet[Any], reader: Membership | None) -> Iterator[Report]:
-    for prior in rows.annotate(deputy_id=F("mandate__deputy"), is_readable=filed_result_is_readable(reader)):
-        yield Report(
-            origin=Origin.IMPORTED,
-            row_id=prior.pk,
-            mandate_id=prior.mandate_id,
-            deputy_id=prior.deputy_id,
-            year=prior.year,
-            day=prior.day,
-            is_rated=bool(prior.grade or prior.votes),
-            outcome=outcome_of(prior) if prior.is_readable else None,
-            is_listed=prior.is_listed,
-        )
-
-
-REPORT_SOURCES[Origin.IMPORTED] = ReportSource(_imported_rows, _read_imported)

@@ -6,7 +6,8 @@ from typing import Any
 from django.db.models import F, QuerySet
 
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.seats.reported import Origin, Outcome, Report, ReportSource, filed_result_is_readable
+from evaluation.base.roster.queries.imported_reports import filed_result_is_readable
+from evaluation.base.roster.seats.reported import Origin, Outcome, Report, ReportSource
 from evaluation.outcomes.figures.returns.models import ReturnedDeputy
 
 

@@ -76,7 +76,8 @@ class ReportList:
         dated = {entry.deputy_and_year for entry in self._entries if entry.day}
         first_rows: dict[object, int] = {}
         for entry in self._entries:
-            row, about = entry.record.row, {"name": str(entry.record.values["name"]), "year": entry.year}
+            row = entry.record.row
+            about: dict[str, str | int] = {"name": str(entry.record.values["name"]), "year": entry.year}
             if reading.refuse_repeat(entry.record, (entry.deputy_and_year, entry.day), first_rows):
                 continue
             if self._is_held(entry):
@@ -130,7 +131,9 @@ class ReportList:
         planned = Assessment.objects.filter(
             mandate__in=mandates, participation=Participation.ACTIVE, plan__state__in=IN_FORCE
         )
-        return {key: [None] for key in planned.values_list("mandate__deputy", "plan__year")} | days
+        for key in planned.values_list("mandate__deputy", "plan__year"):
+            days.setdefault(key, [None])
+        return days
 
     def _is_held(self, entry: _Entry) -> bool:
         return any(is_one_report(entry.day, day) for day in self._held_days.get(entry.deputy_and_year, ()))

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from documents.facts import VisitRecord
 from evaluation.base.cases.models import Case
+from evaluation.base.core.free_text.marks import without_marks
 from evaluation.base.roster.actions.enrol import Contact, add_departments
 from evaluation.base.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
 from evaluation.cycle.opinion.actions import Placing, arrange_opinions, release_opinions, reword_opinion
@@ -171,9 +172,10 @@ def add_suggestion(case: Case, term: Term, **facts: Any) -> Suggestion:
 
 
 def release_opinion(opinion: Opinion, by: Membership) -> Opinion:
-    """Release one waiting opinion as the office does: in the wording that is proposed, unless it has one."""
-    if not opinion.is_checked:
-        reword_opinion(opinion=opinion, text=Marker(opinion.assessment)(opinion.text).wording, by=by)
+    """Release one waiting opinion as the office does: without what is marked in it, unless it has been reworded."""
+    if not opinion.original:
+        wording = without_marks(opinion.text, Marker(opinion.assessment)(opinion.text).marks)
+        reword_opinion(opinion=opinion, text=wording, by=by)
     assert release_opinions(assessment=opinion.assessment, opinions=[opinion], by=by)
     opinion.refresh_from_db()
     return opinion

@@ -43,7 +43,7 @@ class OpinionSummary(OfDeputy):
     channels: Annotated[tuple[ChannelRow, ...], P("渠道统计", "channels and counts")]
     topics: Annotated[tuple[TopicRow, ...], P("意见汇总", "grouped opinions")]
     withheld: Annotated[int, P("未转告件数", "opinions that are counted but not passed on")] = 0
-    unread: Annotated[int, P("待审核件数", "opinions that are not counted until they are read")] = 0
+    unread: Annotated[int, P("待审核件数", "opinions that are counted but not read yet")] = 0
 
     @property
     def total(self) -> Annotated[int, P("合计件数", "total opinions")]:

@@ -59,7 +59,7 @@ EXPECTED = {
     "station": "edit_station station_rules station_stars",
     "succession": "correct_exit_step set_grounds",
     "suggestion": "change_handling_rules edit_suggestion",
-    "year": "change_remark collate_opinions",
+    "year": "change_remark",
 }
 
 

@@ -24,7 +24,6 @@ BY_HAND = {
         "agree_scrutineers": "a form for each row",
         "officers_action": "one refusal changes the form",
     },
-    "evaluation/cycle/opinion/views/collation.py": {"_collate": "the screen comes back after success too"},
     "evaluation/cycle/plan/views/editing.py": {"publish_plan": "shows what is missing instead of a form"},
     "evaluation/outcomes/points/views/ledgers.py": {"_received": "a calculation; nothing is done"},
     "evaluation/base/roster/views/tables.py": {"confirm_table": "the preview comes back with its stored answers"},

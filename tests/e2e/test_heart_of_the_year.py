@@ -15,7 +15,7 @@ from evaluation.cycle.opinion.actions import make_poster, post_opinion
 from evaluation.cycle.opinion.queries import summary
 from evaluation.cycle.result.actions import acknowledge_result, feed_back
 from tests.e2e import problems
-from tests.e2e.test_collation import COUNT_CLICKS, MOST_CLICKS
+from tests.e2e.opinions import reads_each_row
 from tests.e2e.test_deputy_writes import writes_from_the_start
 from tests.e2e.test_meeting_day import confirms
 from tests.e2e.test_voter import chooses, is_counted
@@ -53,28 +53,12 @@ def forty_arrive(about, people):
     return {matter: codes[texts[0]] for matter, texts in MATTERS.items()}
 
 
-def collates(clerk, about):
-    page = clerk.opens(f"/opinions/about/{about.code}/collate/").page
-    page.evaluate(COUNT_CLICKS)
+def reads_opinions(clerk):
+    def topic_of(text):
+        return next((wording for wording, texts in MATTERS.items() if text.startswith(texts)), None)
 
-    def presses(words, about_words, then):
-        line = page.get_by_role("listitem").filter(has_text=about_words) if about_words else None
-        clerk.control(words, within=line).click()
-        expect(page.get_by_role("status").filter(has_text=then)).to_be_visible()
-
-    def types(place, label, words):
-        place.get_by_label(label).click()
-        place.get_by_label(label).fill(words)
-
-    page.get_by_role("listitem").filter(has_text="王桂兰").get_by_label("看不出是谁提的").click()
-    types(page.get_by_role("listitem").filter(has_text="红包"), "转交给哪个单位", "镇纪委")
-    presses("转交", "红包", "已登记转交镇纪委")
-    presses("不采纳", "狗屁", "待核对1条")
-    presses("不采纳", "无抵押", "待核对0条")
-    for wording, texts in MATTERS.items():
-        types(page.locator(".card[role=group]").filter(has_text=texts[0]), "建议标题", wording)
-    presses("全部通过", "", "已审核37条")
-    assert page.evaluate("Number(sessionStorage.clicks)") <= MOST_CLICKS
+    clerk.opens("/").presses("审核整理群众意见")
+    reads_each_row(clerk, lambda text: {"topic": topic_of(text)} if topic_of(text) else {}).sees("37条已审核通过")
 
 
 def votes(hall, clerk, phone):
@@ -109,7 +93,7 @@ def test_from_the_empty_editor_to_the_report_upward(people, desk, phone, setting
 
     codes = forty_arrive(about, people)
     deputy.opens("/opinions/mine/").sees_not("路灯")
-    collates(clerk, about)
+    reads_opinions(clerk)
     assert set(MATTERS) <= dict(summary(about)).keys()
     deputy.opens("/opinions/mine/").sees(LAMPS).sees_not("王桂兰").sees_not("红包")
 

@@ -5,7 +5,7 @@ from pathlib import Path
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Plan
 from tests.e2e.conftest import Opens
-from tests.e2e.test_collation import arrive
+from tests.e2e.opinions import arrive
 from tests.evaluation.base.roster.parsing.test_office_tables import rows
 from tests.people import People
 from tests.table_habits import xlsx
@@ -16,12 +16,12 @@ def test_an_opinion_of_a_sealed_year_is_referred(people: People, desk: Opens, ph
     for device in (phone, desk):
         device(people.insider).opens(f"/rectification/about/{about.code}/").sees("待审核意见2条")
     Plan.objects.update(state="sealed")
-    phone(people.insider).opens(f"/opinions/about/{about.code}/collate/").sees("本年度已归档")
-    clerk = desk(people.insider).opens(f"/opinions/about/{about.code}/collate/")
-    card = clerk.page.get_by_role("group").filter(has_text="死猪")
-    card.get_by_role("textbox").fill("镇河长办")
-    card.get_by_role("button", name="转交").click()
-    clerk.sees("撤回")
+    phone(people.insider).opens("/").presses("处理已归档年度的待审核意见").sees("本年度已归档")
+    clerk = desk(people.insider).opens(f"/opinions/about/{about.code}/").presses("审核整理群众意见")
+    row = clerk.page.get_by_role("row").filter(has_text="死猪")
+    row.locator("[name$='-outcome']").fill("转交")
+    row.locator("[name$='-reason']").fill("镇河长办")
+    clerk.presses("保存").sees("已保存")
     assert Opinion.objects.get(state="referred").referred_to == "镇河长办"
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from django.conf import LazySettings
-from playwright.sync_api import Locator, expect
+from playwright.sync_api import Locator
 from time_machine import TimeMachineFixture
 
 from evaluation.cycle.plan.models import Plan
@@ -18,6 +18,7 @@ from tests.e2e import test_street_meeting as hall
 from tests.e2e.browser import Visitor
 from tests.e2e.conftest import Opens
 from tests.e2e.counting import Effort
+from tests.e2e.opinions import reads_each_row
 from tests.e2e.paper_town import word_file
 from tests.e2e.test_town_on_paper import OFFICE, downloads, fills, goes_on, picks
 from tests.golden.reading_back import lines_of
@@ -70,8 +71,8 @@ def test_a_year_from_an_empty_site_to_the_report_upward(desk: Opens, monkeypatch
     codes = collects(clerk)
     effort.begins("reviews")
     reviews(clerk)
-    effort.begins("collating")
-    collates(clerk)
+    effort.begins("reading opinions")
+    reads_opinions(clerk)
     effort.begins("meeting set-up")
     hall.sets_up(goes_on(clerk, "筹备会议"))
     hall.holds_the_meeting(clerk, effort, slips)
@@ -127,34 +128,13 @@ def reviews(clerk: Visitor) -> None:
     goes_on(goes_home(clerk), "登记、审阅述职报告").sees("认真做好了").presses("保存")
 
 
-def collates(clerk: Visitor) -> None:
-    page = goes_on(clerk, "登记选民意见").presses("归并同类意见", within=main_of(clerk)).page
+def reads_opinions(clerk: Visitor) -> None:
+    def kind_of(text: str) -> str:
+        if any(words in text for words in ("能不能多来", "什么时候")):
+            return "一般意见"
+        return "表扬" if any(words in text for words in street.PRAISE) else "问题"
 
-    def line(words: str) -> Locator:
-        return page.get_by_role("listitem").filter(has_text=words)
-
-    def presses(words: str, within: Locator | None = None) -> None:
-        with page.expect_response(lambda answer: answer.request.method == "GET" and "/collate/" in answer.url):
-            clerk.control(words, within=within).click()
-        expect(page.locator(".htmx-request, .htmx-settling")).to_have_count(0)
-        clerk.looks()
-
-    line("红包").get_by_label("转交给哪个单位").fill("街道纪工委")
-    presses("转交", line("红包"))
-    for words in ("饭桶", "无抵押"):
-        presses("不采纳", line(words))
-    for stands in page.get_by_label("看不出是谁提的").all():
-        stands.click()
-    for words in ("能不能多来", "什么时候"):
-        presses("一般意见", line(words))
-    for words in street.PRAISE:
-        group = page.locator(".card[role=group]").filter(has_text=words)
-        place = group if group.count() else line(words)
-        if place.locator("button[value^=praise]:not([aria-pressed=true])").count():
-            presses("表扬", place)
-    presses("问题", page.locator("section").filter(has=page.locator("#undecided")))
-    clerk.control("全部通过").click()
-    page.wait_for_url("**/year/**")
+    reads_each_row(goes_on(clerk, "登记选民意见"), lambda text: {"nature": kind_of(text)})
     goes_on(clerk.looks(), "登记选民意见").chooses("意见已收齐").presses("保存并通过")
 
 

@@ -181,25 +181,26 @@ def _reports_on_paper(desk, person, page):
         yield note(_turn_in(desk, page.row_of(name)), has_reported=True, is_reviewed=True)
 
 
-@answers(r"rowopinion-\d+-wording")
-def _opinions_from_the_poster(desk, person, page):
+@answers(r"rowopinion-\d+-passes")
+def _opinions_that_wait(desk, person, page):
     """She passes on what was said, without who said it."""
-    for name in page.fields(r"rowopinion-\d+-wording"):
+    for name in page.fields(r"rowopinion-\d+-passes"):
+        if page[name]:
+            continue
+        text = name.replace("passes", "text")
+        (words,) = page[text]
         for turn, remark in list(desk.unread):
-            if remark.text in page.row_of(name) and VOTERS_OWN_WORDS in page.row_of(name):
+            if remark.text in words and VOTERS_OWN_WORDS in words:
                 nature = "问题或建议" if remark.is_problem else "一般意见"
-                page.fill(name, remark.text).fill(name.replace("wording", "nature"), nature)
-                page.offer(name.replace("wording", "looked"), "on")
+                page.fill(text, remark.text).fill(name.replace("passes", "nature"), nature).fill(name, "on")
+                page.offer(name.replace("passes", "topic"), "")
                 yield partial(desk.pass_on, turn, remark)
-
-
-@answers("passes_all")
-def _opinions_brought_along(desk, person, page):
-    for turn in desk.year.active:
-        for remark in [remark for remark in turn.brought if remark.text in page.words]:
-            page.fill("passes_all", "on")
-            yield partial(turn.brought.remove, remark)
-            yield partial(turn.remarks.append, remark)
+        for turn in desk.year.active:
+            for remark in [remark for remark in turn.brought if remark.text == words]:
+                page.fill(name, "on")
+                page.offer(name.replace("passes", "topic"), "")
+                yield partial(turn.brought.remove, remark)
+                yield partial(turn.remarks.append, remark)
 
 
 @answers(r"new\d+-nature")

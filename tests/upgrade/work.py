@@ -34,7 +34,7 @@ from evaluation.cycle.meeting.actions.vote_steps import OfficerPin, certify_vote
 from evaluation.cycle.meeting.models import Meeting, Remark
 from evaluation.cycle.meeting.queries import open_step, poll_of
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.queries import counted_opinions, released, waiting
+from evaluation.cycle.opinion.queries import released, released_about, waiting
 from evaluation.cycle.plan.actions.editing import add_step
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.todos import period_of
@@ -142,7 +142,7 @@ def meetings(known, clock, out):
     ways_back.take(ways_back.correct_a_sealed_tally, ways_back.withdraw_a_sealed_meeting)
 
     opinions = {name: Opinion.objects.get(pk=pk) for name, pk in known["opinions"].items()}
-    assert list(counted_opinions(opinions["unread"].assessment)) == [opinions["grouped"]]
+    assert list(released_about(opinions["unread"].assessment)) == [opinions["grouped"]]
     assert opinions["unread"].is_waiting
     assert opinions["set_aside"].state == "set_aside"
 

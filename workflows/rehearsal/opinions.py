@@ -1,12 +1,14 @@
 """Forty untidy opinions about one deputy, and the office's reading of everybody's."""
 
+from collections import defaultdict
 from itertools import cycle, islice
 from typing import TYPE_CHECKING
 
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.opinion import actions
-from evaluation.cycle.opinion.collation.decisions import Collation
-from evaluation.cycle.opinion.states import Nature
+from evaluation.cycle.opinion.queries import topics_of_office
+from evaluation.cycle.opinion.states import TO_BE_READ, Nature
+from evaluation.cycle.opinion.topics.proposals import propose_topics
 from workflows.rehearsal.world import World
 
 if TYPE_CHECKING:
@@ -15,7 +17,9 @@ if TYPE_CHECKING:
 
 FORTY = 40
 ACCUSATION, ADVERT = "听说修路的包工头给村干部送了红包。", "无抵押当天放款，加微信详询"
-UNTIDY = ("我是三组的王样例，电话13900000000，我们那里的路灯也不亮。", ACCUSATION, ADVERT)
+UNSIGNED = "我们那里的路灯也不亮。"
+SIGNED = f"我是三组的王样例，电话13900000000，{UNSIGNED}"
+UNTIDY = (SIGNED, ACCUSATION, ADVERT)
 IN_OTHER_WORDS = (
     "一下大雨就积水，排水沟该清一清了",
     "路灯坏了没人换",
@@ -35,23 +39,26 @@ def fill_to_forty(world: World, about: "Assessment") -> None:
         actions.post_opinion(poster=poster, assessment=about, text=text, by=system)
 
 
-def collate(about: "Assessment", by: "Membership") -> None:
-    """The marked ones one by one; then the proposed groups as they are, and all are released."""
-    for entry in Collation(about).held:
-        if entry.opinion.text == ACCUSATION:
-            actions.refer_opinion(opinion=entry.opinion, body="镇纪委", by=by)
-        elif entry.opinion.text == ADVERT:
-            actions.set_aside_opinion(opinion=entry.opinion, reason="与代表履职无关。", by=by)
+def read_all(about: "Assessment", by: "Membership") -> None:
+    """Read each opinion as the office does on the sheet: take out who said it, keep the proposed topic, and tick it."""
+    standing = []
+    for opinion in about.opinions.filter(state__in=TO_BE_READ).select_related("topic"):
+        if opinion.text == ACCUSATION:
+            actions.refer_opinion(opinion=opinion, body="镇纪委", by=by)
+        elif opinion.text == ADVERT:
+            actions.set_aside_opinion(opinion=opinion, reason="与代表履职无关。", by=by)
         else:
-            actions.reword_opinion(opinion=entry.opinion, text=entry.wording, by=by)
-    placings = [
-        actions.Placing(
-            group.numbers,
-            Nature.PROBLEM if any(entry.opinion.is_problem for entry in group.entries) else Nature.OTHER,
-            group.title,
-            listed_as=group.listed_as,
-        )
-        for group in Collation(about).groups
-    ]
+            standing.append(opinion)
+            if opinion.text == SIGNED:
+                actions.reword_opinion(opinion=opinion, text=UNSIGNED, by=by)
+    proposals, topics = propose_topics(standing, topics_of_office(about.plan.congress_id)), defaultdict(list)
+    for opinion in standing:
+        if opinion.pk in proposals:
+            topics[proposals[opinion.pk].listed].append(opinion)
+    placings = []
+    for members in topics.values():
+        nature = Nature.PROBLEM if any(opinion.is_problem for opinion in members) else Nature.OTHER
+        if title := proposals[members[0].pk].title_for(nature):
+            placings.append(actions.Placing([opinion.pk for opinion in members], nature, title))
     actions.arrange_opinions(assessment=about, placings=placings, by=by)
-    actions.release_opinions(assessment=about, opinions=list(about.opinions.all()), by=by)
+    actions.release_opinions(assessment=about, opinions=standing, by=by)

@@ -57,13 +57,13 @@ from evaluation.cycle.opinion.queries import (
     TO_CARRY,
     built_on,
     closing_of,
-    counted_opinions,
     handler,
     is_cited,
     last_heard,
     last_look_up_day,
     opinions,
     recent_posts,
+    released_about,
     waiting,
     within_reach,
 )
@@ -398,10 +398,9 @@ def _change(opinion: Opinion, changed: dict[str, object]) -> None:
         setattr(opinion, name, value)
     if changed.keys() & {"assessment", "is_problem", "is_praise"}:
         opinion.topic = None
-    if changed.keys() & {"assessment", "text"}:
-        opinion.is_checked = False
-        if opinion.state == OpinionState.KEPT and Marker(opinion.assessment).holds(opinion):
-            opinion.state, opinion.shows_wording = OpinionState.UNREAD, False
+    is_other_text = opinion.state == OpinionState.KEPT and changed.keys() & {"assessment", "text"}
+    if is_other_text and Marker(opinion.assessment)(opinion.text):
+        opinion.state, opinion.shows_wording = OpinionState.UNREAD, False
     opinion.save()
 
 
@@ -424,19 +423,18 @@ def _redate_closing(about: Assessment, last_before: date | None, by: Membership)
 
 @action(RELEASE)
 def release_opinions(*, assessment: Assessment, opinions: Sequence[Opinion], by: Membership) -> Logged[list[Opinion]]:
-    """Release those of them that wait, and return them. One with marks that nobody has looked at goes on waiting.
-
-    `by` has read each of them, so the deputy reads them under a group's title too.
-    """
-    marker, chosen = Marker(assessment), {opinion.pk for opinion in opinions}
-    unread = waiting().filter(handler(by), assessment=assessment).only("text", "is_checked")
-    clear = [row for row in unread if row.pk in chosen and not marker.holds(row)]
-    Opinion.objects.filter(pk__in=[row.pk for row in clear]).update(
+    """Release those of them that wait, and return them. `by` has read each. People's numbers are masked."""
+    chosen = {opinion.pk for opinion in opinions}
+    unread = waiting().filter(handler(by), assessment=assessment).only("text", "original")
+    read = [row for row in unread if row.pk in chosen]
+    Opinion.objects.filter(pk__in=[row.pk for row in read]).update(
         state=OpinionState.KEPT, state_reason="", shows_wording=True
     )
-    for row in clear:
+    for row in read:
         row.state, row.state_reason, row.shows_wording = OpinionState.KEPT, "", True
-    return Logged(clear, {"opinions": len(clear)} if clear else None)
+        if without_numbers(row.text) != row.text:
+            _word(row, row.text)
+    return Logged(read, {"opinions": len(read)} if read else None)
 
 
 @action(REWORD)
@@ -444,22 +442,22 @@ def reword_opinion(*, opinion: Opinion, text: str, by: Membership) -> Logged[Opi
     """Say in which words it is passed on. People's numbers are masked even so. Raises EmptyText, TooLong."""
     _word(opinion, checks.clean_text(text, LONGEST_CELL))
     if opinion.state == OpinionState.KEPT:
-        _because(opinion, "", shows_wording=True)
+        opinion.shows_wording = True
+        opinion.save(update_fields=["shows_wording"])
     return Logged(opinion)
 
 
 def _word(opinion: Opinion, text: str) -> None:
     own_words, opinion.text = opinion.own_words, without_numbers(text)
     opinion.original = "" if opinion.text == own_words else own_words
-    opinion.is_checked = True
-    opinion.save(update_fields=["text", "original", "is_checked"])
+    opinion.save(update_fields=["text", "original"])
 
 
 @action(RESTORE)
 def restore_opinion(*, opinion: Opinion, by: Membership) -> Logged[Opinion]:
     """Take a rewording back. The voter's own words wait again, with their marks."""
-    opinion.text, opinion.original, opinion.is_checked = opinion.own_words, "", False
-    opinion.save(update_fields=["text", "original", "is_checked"])
+    opinion.text, opinion.original = opinion.own_words, ""
+    opinion.save(update_fields=["text", "original"])
     return Logged(_because(opinion, ""))
 
 
@@ -521,7 +519,6 @@ class Placing:
     nature: Nature
     title: str | None = None
     topic: int | None = None
-    listed_as: str = ""
     stand_alone: bool = False
 
 
@@ -543,10 +540,7 @@ def arrange_opinions(
         topic = None
         if placing.title is not None:
             _check_links(placing, grouped)
-            topic = topics.get(placing.topic or 0) or OpinionTopic(
-                assessment=assessment, order=len(topics) + 1, listed_as=placing.listed_as
-            )
-            topic.listed_as = placing.listed_as or topic.listed_as
+            topic = topics.get(placing.topic or 0) or OpinionTopic(assessment=assessment, order=len(topics) + 1)
             _entitle(topic, placing.title)
             topics[topic.pk] = topic
         if topic or placing.stand_alone:
@@ -613,7 +607,7 @@ def close_collection(*, assessment: Assessment, by: Membership) -> Logged[Assess
         closing.recording = recording
         closing.save(update_fields=["recording"])
     OpinionPoster.objects.filter(assessment=assessment, closed_at=None).update(closed_at=closing.closed_at)
-    return Logged(assessment, {"kept": counted_opinions(assessment).count()})
+    return Logged(assessment, {"kept": released_about(assessment).count()})
 
 
 @action(REOPEN)

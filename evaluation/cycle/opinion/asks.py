@@ -1,4 +1,4 @@
-"""Tells whoever collates that opinions wait. It is not stored: the time of a to-do could tell who wrote one."""
+"""Tells whoever reads them that opinions wait. It is not stored: the time of a to-do could tell who wrote one."""
 
 from collections.abc import Iterator
 
@@ -30,7 +30,8 @@ def about_waiting_opinions(who: Membership) -> Iterator[Ask]:
     # the sheet shows who takes part in a running plan, so these come one after another
     for title, late in ((_("Answer opinions of a sealed year"), sealed), (_("Refer or set aside opinions"), left)):
         if late:
-            yield Ask(title, reverse("collate_opinions", args=[min(late)]), _waiting(sum(late.values())))
+            url = reverse("opinion_sheet", args=[plans[min(late)]], query={"about": min(late)})
+            yield Ask(title, url, _waiting(sum(late.values())))
     if counts:
         only = {"about": min(counts)} if len(counts) == 1 else None
         url = reverse("opinion_sheet", args=[plans[min(counts)]], query=only)

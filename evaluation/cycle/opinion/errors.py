@@ -160,4 +160,4 @@ class NotStanding(Refusal):
     code = "opinion.not_standing"
     what = _("This opinion cannot be corrected.")
     why = _("It was set aside or referred.")
-    now = _("Take that back where opinions are collated first.")
+    now = _("Take that back on the sheet of opinions first.")

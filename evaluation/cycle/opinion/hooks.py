@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
     from evaluation.base.core.transitions import Condition
 
-# The opinions that count although they are not released.
+# The opinions that count although they were set aside.
 ALSO_COUNTED: Registry[Callable[[], Q]] = Registry()
 
 # Further preconditions of `REOPEN`.

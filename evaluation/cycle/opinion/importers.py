@@ -41,7 +41,7 @@ from evaluation.cycle.plan.queries import schedule_of
 from evaluation.cycle.plan.states import Stage
 
 KEYS = {column.words[0]: key for key, column in OPINIONS.by_key.items()}
-UNTOUCHED = Q(state=OpinionState.UNREAD, topic=None, is_checked=False, original="")
+UNTOUCHED = Q(state=OpinionState.UNREAD, topic=None, original="")
 LONG_BEFORE = timedelta(days=183)  # such a day is nearer to the collection if it is read as of the next year
 
 

@@ -1,33 +1,44 @@
-"""What the office must look at in an opinion before it is released."""
+"""What is highlighted in an opinion for whoever reads it."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from functools import lru_cache
 
 from django.db.models import Q
+from django.utils.translation import pgettext_lazy
 
-from evaluation.base.core.free_text.personal_details import Mark, introduces_writer, marks_in
-from evaluation.base.core.free_text.writers import anonymous_wording, tells_of_writer
+from evaluation.base.core.free_text.marks import Mark, marks_in
 from evaluation.base.roster.models import VoterRep
-from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.rules import doubts_about
 from evaluation.cycle.plan.models import Assessment
+
+_WHY_MARKED = {
+    "name": pgettext_lazy("marked", "a name"),
+    "number": pgettext_lazy("marked", "a number"),
+    "address": pgettext_lazy("marked", "an address"),
+    "health": pgettext_lazy("marked", "an illness"),
+    "description": pgettext_lazy("marked", "may tell who wrote it"),
+    "accusation": pgettext_lazy("marked", "may be an accusation"),
+    "abuse": pgettext_lazy("marked", "may be abusive"),
+    "advertisement": pgettext_lazy("marked", "may be an advertisement"),
+    "spam": pgettext_lazy("marked", "a link, repeated signs or no words"),
+}
 
 
 @dataclass(frozen=True, slots=True)
 class Marking:
-    """`wording` is a proposal: the text without what is marked, and without who wrote it."""
+    """The marked passages of a text, and the doubts about the text as a whole."""
 
     marks: tuple[Mark, ...]
     doubts: tuple[str, ...]
-    wording: str
 
     def __bool__(self) -> bool:
         return bool(self.marks or self.doubts)
 
     @property
-    def tells_of_writer(self) -> bool:
-        return "introduction" in self.doubts
+    def reasons(self) -> list[str]:
+        """Return in words what was found, each once."""
+        kinds = [*self.doubts, *(mark.kind for mark in self.marks)]
+        return [str(_WHY_MARKED[kind]) for kind in dict.fromkeys(kinds)]
 
 
 class Marker:
@@ -40,11 +51,8 @@ class Marker:
         self.names = {name for group, name in delegates if group in {assessment.group_id, None}}
 
     def __call__(self, text: str) -> Marking:
-        return _marking(text, frozenset(name for name in self.names if name in text), self.subject)
-
-    def holds(self, opinion: Opinion) -> bool:
-        """Whether it has marks that nobody has looked at."""
-        return not opinion.is_checked and bool(self(opinion.text))
+        listed = [name for name in self.names if name in text]
+        return Marking(tuple(marks_in(text, listed, [self.subject])), tuple(doubts_about(text)))
 
 
 def markers_of(assessments: Collection[Assessment]) -> dict[Assessment, Marker]:
@@ -57,10 +65,3 @@ def _delegates_near(assessments: Collection[Assessment]) -> list[tuple[int | Non
     near = Q(group__in={assessment.group_id for assessment in assessments}) | Q(group=None)
     congresses = {assessment.plan.congress_id for assessment in assessments}
     return list(VoterRep.objects.filter(near, congress__in=congresses).values_list("group", "name"))
-
-
-@lru_cache(maxsize=2048)  # the screen shows the same opinions after each step
-def _marking(text: str, names: frozenset[str], subject: str) -> Marking:
-    marks = marks_in(text, names, [subject])
-    doubts = doubts_about(text) + ["introduction"] * (introduces_writer(text, marks) or tells_of_writer(text, marks))
-    return Marking(tuple(marks), tuple(doubts), anonymous_wording(text, marks))

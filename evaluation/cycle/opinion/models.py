@@ -3,7 +3,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.codes import CodeField
 from evaluation.base.roster.models import Congress, Constituency, Membership
-from evaluation.cycle.opinion.states import TO_BE_READ, Channel, OpinionState
+from evaluation.cycle.opinion.states import TO_BE_READ, Channel, Nature, OpinionState
 from evaluation.cycle.plan.models import Assessment, Closing, Plan
 
 
@@ -19,8 +19,6 @@ class OpinionTopic(models.Model):
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="topics")
     title = models.CharField(_("title"), max_length=200)
     order = models.PositiveSmallIntegerField(default=0)
-    # the entry of the list of topics that proposed it; later opinions on that entry are proposed for this line
-    listed_as = models.CharField(max_length=200, blank=True, default="", db_default="")
 
     class Meta:
         ordering = ["order", "pk"]
@@ -43,7 +41,6 @@ class Opinion(models.Model):
     original = models.TextField(
         blank=True, default="", db_default=""
     )  # as it came in, if the office has changed `text`
-    is_checked = models.BooleanField(default=False, db_default=False)  # the office has looked at what is marked in it
     # released by somebody who was shown that the deputy reads `text` under a group's title too
     shows_wording = models.BooleanField(default=False, db_default=False)
     tags = models.JSONField(_("tags"), default=list)
@@ -83,6 +80,15 @@ class Opinion(models.Model):
     @property
     def is_waiting(self) -> bool:
         return self.state in TO_BE_READ
+
+    @property
+    def nature(self) -> Nature:
+        """Return what the voter or the office has said. One that was released without a word is a general opinion."""
+        if self.is_problem:
+            return Nature.PROBLEM
+        if self.is_waiting and self.is_praise is None:
+            return Nature.UNDECIDED
+        return Nature.PRAISE if self.is_praise else Nature.OTHER
 
     @property
     def outcome(self) -> OpinionState:

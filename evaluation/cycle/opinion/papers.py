@@ -8,10 +8,11 @@ from typing import TYPE_CHECKING
 
 from documents.facts import ForumRecord, OpinionForm, SpeechRow, VisitRecord
 from documents.speaking import in_chinese
-from evaluation.base.core.free_text.personal_details import MASK, marks_in, masked
+from evaluation.base.core.free_text.marks import marks_in
+from evaluation.base.core.free_text.personal_details import MASK, masked
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.queries import counted_opinions, released
+from evaluation.cycle.opinion.queries import released, released_about
 from evaluation.cycle.opinion.states import Channel
 from evaluation.cycle.opinion.topics.proposing import topic_list
 from evaluation.cycle.plan.models import Assessment, Plan
@@ -42,7 +43,8 @@ def usual_topics_of(opinions: Iterable[Opinion]) -> tuple[str, ...]:
     Only those of the usual list that are no reproach, because they are for the public.
     """
     matters = {topic.title for topic in topic_list().topics if topic.title.endswith("问题")}
-    titles = (opinion.topic.title for opinion in opinions if opinion.is_problem and opinion.topic)
+    problems = (opinion for opinion in opinions if opinion.is_problem and not opinion.is_waiting)
+    titles = (opinion.topic.title for opinion in problems if opinion.topic)
     grouped = Counter(title for title in titles if title in matters)
     return tuple(title.removesuffix("问题") for title, _times in grouped.most_common())
 
@@ -86,7 +88,7 @@ def _place_words(place: str, opinions: list[Opinion]) -> str:
 def visits_of(assessment: Assessment) -> list[list[Opinion]]:
     """What was heard at each visit: one for each day, place and collector."""
     visits: dict[tuple[object, str, Membership], list[Opinion]] = {}
-    for opinion in counted_opinions(assessment).filter(channel=Channel.VISIT).select_related("collector__user"):
+    for opinion in released_about(assessment).filter(channel=Channel.VISIT).select_related("collector__user"):
         if opinion.collector is not None:
             visits.setdefault((opinion.heard_on, opinion.place, opinion.collector), []).append(opinion)
     return list(visits.values())

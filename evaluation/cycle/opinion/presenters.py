@@ -5,7 +5,6 @@ from collections import Counter
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
-from evaluation.base.core.free_text.similar import groups
 from evaluation.base.core.models import Recording
 from evaluation.base.core.recording import (
     recordings_of,
@@ -59,18 +58,6 @@ class OpinionsPage:
     def lines(self) -> list[SummaryLine]:
         """As the deputy reads them."""
         return summaries_with_wordings([self.assessment])[self.assessment]
-
-    @cached_property
-    def alike(self) -> list[list[Opinion]]:
-        """Opinions that look alike and are not yet in a topic: groups of two and more."""
-        loose = {opinion.pk: opinion for opinion in self.loose}
-        found = groups({pk: opinion.text for pk, opinion in loose.items()})
-        return [[loose[pk] for pk in group] for group in found if len(group) > 1]
-
-    @property
-    def loose(self) -> list[Opinion]:
-        """Counted opinions on lines of their own: what two people say in other words only a reader can see."""
-        return [opinion for opinion in self.kept_opinions if opinion.topic_id is None]
 
     @cached_property
     def closing(self) -> CollectionClosing | None:

@@ -130,8 +130,8 @@ def _moderator(by: Membership) -> Q:
     return reviewer(by) & ~interested(by)
 
 
-def counted_opinions(assessment: Assessment) -> QuerySet[Opinion]:
-    """What counts for a deputy: what the office has released."""
+def released_about(assessment: Assessment) -> QuerySet[Opinion]:
+    """Return what the office has released about this subject."""
     return assessment.opinions.all() & released()
 
 
@@ -308,7 +308,7 @@ def other_posters(poster: OpinionPoster) -> list[OpinionPoster]:
 def with_heard(assessments: QuerySet[Assessment]) -> QuerySet[Assessment]:
     """Each with `heard`: how many opinions count for the deputy, and `unread`: how many wait."""
     counted = Opinion.objects.filter(
-        Q(Q(state=OpinionState.KEPT), *(also() for also in ALSO_COUNTED.values()), _connector=Q.OR)
+        Q(~Q(state=OpinionState.SET_ASIDE), *(also() for also in ALSO_COUNTED.values()), _connector=Q.OR)
     )
     return assessments.annotate(heard=number_of(counted, "assessment"), unread=number_of(waiting(), "assessment"))
 

@@ -33,5 +33,5 @@ def says_nothing(text: str) -> bool:
 
 
 def doubts_about(text: str) -> list[str]:
-    """Why a text should not go to the deputy in a batch: "spam", "accusation", "abuse", "advertisement"."""
+    """Return why a text needs a second look: "spam", "accusation", "abuse", "advertisement"."""
     return ["spam"] * bool(looks_like_spam(text)) + [doubt for doubt, words in _DOUBTS.items() if words.search(text)]

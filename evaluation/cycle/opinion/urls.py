@@ -1,6 +1,6 @@
 from django.urls import path
 
-from evaluation.cycle.opinion.views import collation, opinions, posters
+from evaluation.cycle.opinion.views import opinions, posters, topics
 
 urlpatterns = [
     path("opinions/", opinions.list_opinions, name="list_opinions"),
@@ -9,10 +9,8 @@ urlpatterns = [
     path("opinions/close/", opinions.close_collections, name="close_collections"),
     path("opinions/mine/", opinions.my_opinions, name="my_opinions"),
     path("opinions/about/<slug:code>/", opinions.moderate_opinions, name="moderate_opinions"),
-    path("opinions/about/<slug:code>/collate/", collation.collate_opinions, name="collate_opinions"),
-    path("opinions/of/<slug:code>/collate/", collation.collate_plan_opinions, name="collate_plan_opinions"),
-    path("opinions/topics/", collation.opinion_topics, name="opinion_topics"),
-    path("opinions/topics/remove/", collation.remove_topic_words, name="remove_topic_words"),
+    path("opinions/topics/", topics.opinion_topics, name="opinion_topics"),
+    path("opinions/topics/remove/", topics.remove_topic_words, name="remove_topic_words"),
     path("opinions/about/<slug:code>/poster/", posters.make_poster, name="make_poster"),
     path("opinions/about/<slug:code>/close/", opinions.close_collection, name="close_collection"),
     path("opinions/about/<slug:code>/reopen/", opinions.reopen_collection, name="reopen_collection"),

@@ -1,14 +1,11 @@
 """What people do with results."""
 
-import re
-from collections.abc import Collection, Iterable
 from datetime import date, datetime, time, timedelta
 
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from evaluation.base.core.free_text.personal_details import marks_in
 from evaluation.base.core.recording import check_event_day, check_not_before, entry_of, happened_at, happened_on
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_words
@@ -39,7 +36,6 @@ from evaluation.cycle.result.grading.joint import from_joint_count
 from evaluation.cycle.result.letters import record_handover
 from evaluation.cycle.result.models import Objection, RemarkState, Result, VoterRemark
 from evaluation.cycle.result.queries import last_day_to_object, meeting_of, results_of
-from evaluation.cycle.result.remark_wording import marker_of, proposed_wording, reword
 from evaluation.cycle.result.states import ResultState
 from evaluation.cycle.result.transitions import (
     ACKNOWLEDGE,
@@ -49,7 +45,6 @@ from evaluation.cycle.result.transitions import (
     KEEP_PRIVATE,
     MAKE_RESULTS,
     OBJECT,
-    SORT_REMARKS,
     WRITE_LETTER,
 )
 from voting.actions.certify_poll import announce_result, check_result, keep_result_private
@@ -58,53 +53,28 @@ from voting.models import Poll
 from voting.queries.results import remarks
 from voting.states import SIGNED, State
 
-NUMBER_OF_A_PERSON = re.compile(r"\d{7,}")
 
-
-def take_over_remarks(meeting: Meeting, poll: Poll, asked: dict[int, Assessment]) -> None:
+def take_over_remarks(poll: Poll, asked: dict[int, Assessment]) -> None:
     """Keep the remarks of a certified vote; `asked` is who stands behind which question. Too few voters: none.
 
-    Each waits for whoever informs the deputy. One that names somebody else is marked: it could tell who wrote it.
+    Each waits until the office has read it.
     """
     try:
         by_question = remarks(poll)
     except NotPublished:
         by_question = {}
     VoterRemark.objects.filter(assessment__in=asked.values()).delete()
-    names = set(meeting.attendees.values_list("name", flat=True))
     VoterRemark.objects.bulk_create(
-        _comment(text, about, names)
+        _comment(text, about)
         for number, about in asked.items()
         for text in sorted(by_question.get(number, ()))  # an order that says nothing about who wrote them
     )
 
 
-def _comment(text: str, about: Assessment, names: Iterable[str]) -> VoterRemark:
+def _comment(text: str, about: Assessment) -> VoterRemark:
     if says_nothing(text):
         return VoterRemark(assessment=about, text=text, state=RemarkState.WITHHELD, state_reason=NO_OPINION)
-    telling = NUMBER_OF_A_PERSON.search(text) or marks_in(text, names, [about.subject.plain_name])
-    return VoterRemark(assessment=about, text=text, state=RemarkState.QUARANTINED if telling else RemarkState.UNREAD)
-
-
-@action(SORT_REMARKS)
-def sort_remarks(
-    *,
-    result: Result,
-    passed_on: Collection[int],
-    problems: Collection[int],
-    by: Membership,
-) -> Logged[Result]:
-    """Say which remarks the deputy is told, and which of them name a problem to be solved.
-
-    What is marked in a remark is masked, unless the office has worded it already.
-    """
-    rows, marker = list(result.assessment.voter_remarks.all()), marker_of(result.assessment)
-    for row in rows:
-        reword(row, proposed_wording(row, marker))
-        row.state = RemarkState.PASSED_ON if row.pk in passed_on else RemarkState.WITHHELD
-        row.is_problem = row.pk in problems and row.pk in passed_on
-    VoterRemark.objects.bulk_update(rows, ["state", "is_problem", "text", "original"])
-    return Logged(result, {"passed_on": len(passed_on), "withheld": len(rows) - len(passed_on)})
+    return VoterRemark(assessment=about, text=text, state=RemarkState.UNREAD)
 
 
 @action(MAKE_RESULTS)
@@ -131,7 +101,7 @@ def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
     if not had_results and (own := poll_of(first)):
         places = {result.assessment.code: result.assessment for result in results}
         numbered = enumerate((subject.ref for subject in own.subjects()), start=1)
-        take_over_remarks(first, own, {number: places[ref] for number, ref in numbered if ref in places})
+        take_over_remarks(own, {number: places[ref] for number, ref in numbered if ref in places})
     source: dict[str, str | int] = (
         {"poll": poll.code, "round": poll.round} if poll else {"tally": tally.pk if tally else 0}
     )

@@ -1,6 +1,6 @@
-"""What a count of opinions includes: all that was passed on, was referred, or stands in a letter that was handed over.
+"""What a count of opinions includes: all that came in and was not set aside, whether or not it has been read.
 
-What is set aside before any letter gave it leaves the counts: that is how a duplicate or a test entry is taken out.
+Setting aside is how a duplicate or a test entry is taken out. What a letter has given stays counted.
 """
 
 from collections import defaultdict
@@ -41,7 +41,7 @@ def as_told(assessments: Assessments) -> dict[int, list[Raised]]:
 
 def is_counted(raised: Raised) -> bool:
     """Return whether this entry of `as_told` counts."""
-    return raised.is_passed_on or bool(raised.wording) or raised.state == RaisedState.REFERRED
+    return raised.state != RaisedState.SET_ASIDE or bool(raised.wording)
 
 
 def words_taken_back(assessments: Assessments) -> dict[int, set[str]]:
@@ -63,7 +63,7 @@ def words_taken_back(assessments: Assessments) -> dict[int, set[str]]:
 @cache  # slow to build
 def number_counted() -> Expression:
     """Return, for `annotate` on assessments, how many entries about each are counted. It costs no query."""
-    counts = Q(state__in=(OpinionState.KEPT, OpinionState.REFERRED, RemarkState.PASSED_ON))
+    counts = ~Q(state__in=(OpinionState.SET_ASIDE, RemarkState.WITHHELD))
     in_the_hall = "agenda_item__assessment"
     return (
         number_of(Opinion.objects.filter(counts | _is_told(_key("opinion"))), "assessment")
@@ -73,8 +73,8 @@ def number_counted() -> Expression:
 
 
 @ALSO_COUNTED.register
-def _referred_or_told() -> Q:
-    return Q(state=OpinionState.REFERRED) | _is_told(_key("opinion"))
+def _told_in_a_letter() -> Q:
+    return _is_told(_key("opinion"))
 
 
 def has_worded_opinion(assessment: Assessment) -> bool:

@@ -11,6 +11,7 @@ from evaluation.base.core.free_text import personal_details as privacy
 from evaluation.outcomes.public.models import Approval
 from evaluation.work.station.models import Concern
 from evaluation.work.suggestion.models import Suggestion
+from evaluation.work.suggestion.privacy import marker_of
 
 Runs = list[tuple[str, bool]]
 
@@ -50,13 +51,16 @@ class Preview:
     def passages(self) -> dict[str, str]:
         """Passage → why it is marked. Numbers that are always masked are no choice, and are left out."""
         voters = Concern.objects.filter(taken_up_as=self.suggestion).values_list("text", flat=True)
-        kinds = [(_("Name"), privacy.NAMES), (_("Address"), privacy.ADDRESSES), (_("Number"), privacy.OTHER_NUMBERS)]
-        kinds += [(_("Health"), privacy.HEALTH if self.suggestion.from_voters else ())]
+        marker = marker_of(self.suggestion)
+        kinds = {"name": _("Name"), "description": _("Name"), "address": _("Address")}
+        kinds |= {"number": _("Number"), "health": _("Health")}
         marked: dict[str, str] = {}
         for _heading, text in self.texts:
-            rest = privacy.masked(text)
-            for kind, patterns in kinds:
-                marked |= {rest[start:end]: kind for start, end in privacy.spans_of(rest, patterns)}
+            passages = {text[mark.start : mark.end]: kinds[mark.kind] for mark in marker(text)}
+            numbers = {text[start:end] for start, end in privacy.spans_of(text, privacy.NUMBERS)}
+            marked |= {
+                passage: kind for passage, kind in passages.items() if not any(passage in number for number in numbers)
+            }
             for words in voters:
                 marked |= dict.fromkeys(privacy.echoed(text, words), _("A voter's own words"))
         return marked | {passage: _("Masked earlier") for passage in self.hidden_before if passage not in marked}

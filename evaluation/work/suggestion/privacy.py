@@ -1,11 +1,14 @@
 """What stands for a suggestion where its title may not, and who reads the notes in its history."""
 
+from collections.abc import Callable
+
 from django import forms
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext as _
 
 from evaluation.base.core import references
 from evaluation.base.core.free_text import personal_details
+from evaluation.base.core.free_text.marks import Mark, marks_in
 from evaluation.work.suggestion.models import Signer, Suggestion
 from evaluation.work.suggestion.queries import visible_to
 from evaluation.work.suggestion.states import Kind
@@ -53,12 +56,18 @@ def title_on_record(suggestion: Suggestion) -> str:
     return neutral_name(suggestion) if suggestion.is_confidential else suggestion.title
 
 
+def marker_of(suggestion: Suggestion) -> Callable[[str], list[Mark]]:
+    """Return what marks its texts. Its signers are spared, and so is an illness unless voters raised the matter."""
+    signers = list(suggestion.signers.values_list("mandate__deputy__name", flat=True))
+    return lambda text: [
+        mark for mark in marks_in(text, spare=signers) if suggestion.from_voters or mark.kind != "health"
+    ]
+
+
 def details_in(suggestion: Suggestion) -> list[str]:
     """Passages that may identify a person, and those taken word for word from a voter's concern."""
     text = f"{suggestion.title}\n{suggestion.situation}\n{suggestion.proposal}"
-    patterns = (*personal_details.NUMBERS, *personal_details.NAMES, *personal_details.ADDRESSES)
-    spans = list(personal_details.spans_of(text, patterns))
-    spans += personal_details.spans_of(text, personal_details.HEALTH if suggestion.from_voters else ())
+    spans = [(mark.start, mark.end) for mark in marker_of(suggestion)(text)]
     for words in suggestion.concerns.values_list("text", flat=True):
         spans += personal_details.places_of(text, personal_details.echoed(text, words))
     return list(dict.fromkeys(run for run, is_marked in personal_details.pieces(text, spans) if is_marked))

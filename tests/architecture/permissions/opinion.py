@@ -17,14 +17,10 @@ import_opinions    GET    200     200    200    403    403   200     403    403 
 import_opinions    POST   422     422    422    403    403   422     403    403    403   | 422    403   422    | in
 my_opinions        GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 moderate_opinions      GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
-collate_opinions   GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
-collate_opinions   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 opinion_sheet      GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 opinion_sheet      POST   422     422    404    404    404   404     404    404    404   | 404    404   404    | in
 make_plan_poster   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 show_reports       POST   set     403    404    404    404   404     404    404    404   | 404    404   404    | in
-collate_plan_opinions GET 200     set    404    404    404   404     404    404    404   | 404    404   404    | in
-collate_plan_opinions POST set    set    404    404    404   404     404    404    404   | 404    404   404    | in
 opinion_topics     GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 opinion_topics     POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 remove_topic_words POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
@@ -51,7 +47,6 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     about: dict[str, dict[str, Any]] = dict.fromkeys(
         (
             "moderate_opinions",
-            "collate_opinions",
             "make_poster",
             "close_collection",
             "reopen_collection",
@@ -59,7 +54,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         code,
     )
     return about | {
-        **{name: {"code": plan.code} for name in ("opinion_sheet", "collate_plan_opinions", "make_plan_poster")},
+        **{name: {"code": plan.code} for name in ("opinion_sheet", "make_plan_poster")},
         "show_reports": {"code": poster.code},
         "report_for_voters": {"code": poster.code, "number": assessment.pk},
         "poster": {"code": poster.code},

@@ -29,7 +29,7 @@ from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.report.actions import save_draft
 from evaluation.cycle.result import actions as results
 from evaluation.cycle.result.follow_up.actions import record_talk
-from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.models import Result, VoterRemark
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
 from evaluation.outcomes.appraisal.actions.term_change import ask_for_files
@@ -39,6 +39,7 @@ from evaluation.work.station.actions.concerns import hear, pass_on
 from evaluation.work.suggestion.actions.departments import answer, receive
 from evaluation.work.suggestion.actions.office import accept, hand_over
 from evaluation.work.suggestion.actions.raisers import submit
+from tests.evaluation.cycle.result.raised.town import pass_comment_on, withhold_comment
 from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.factories import (
     make_assessment,
@@ -209,8 +210,9 @@ class MarkedYear:
         """Every ballot carries one of two comments; only `subject` is told one of them."""
         by, today = self.office, timezone.localdate()
         shared = self.subject.voter_remarks.filter(text=text(SHARED)).values_list("pk", flat=True)[:1]
-        for result in Result.objects.all():
-            results.sort_remarks(result=result, passed_on=set(shared), problems=(), by=by)
+        shared = set(shared)
+        for comment in VoterRemark.objects.all():
+            (pass_comment_on if comment.pk in shared else withhold_comment)(comment, by)
         Result.objects.filter(assessment=self.subject).update(grade=TOLD)
         for about in (self.peer, self.subject):
             result = results.feed_back(result=Result.objects.get(assessment=about), text=text(WORDS), by=by)

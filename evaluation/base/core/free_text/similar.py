@@ -5,7 +5,7 @@ Chinese has no spaces, so a text is compared by its pairs of neighbouring charac
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Sequence
 from functools import lru_cache
 from heapq import nsmallest
 from itertools import chain, pairwise
@@ -42,19 +42,3 @@ class Likeness:
         length, lengths = len(pairs), self.lengths
         found = [(-2 * count / (length + lengths[number]), number) for number, count in shared.items()]
         return [(-like, number) for like, number in nsmallest(most, found)]
-
-
-def groups(texts: Mapping[int, str], alike: float = ALIKE) -> list[list[int]]:
-    """The keys of `texts` in groups that look alike, in order of their first member."""
-    found: list[list[int]] = []
-    for key in texts:
-        home = next((group for group in found if _fits(texts, group, key, alike)), None)
-        if home is None:
-            found.append([key])
-        else:
-            home.append(key)
-    return found
-
-
-def _fits(texts: Mapping[int, str], group: Iterable[int], key: int, alike: float) -> bool:
-    return any(likeness(texts[key], texts[member]) >= alike for member in group)

@@ -4,7 +4,8 @@ from django import template
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
-from evaluation.base.core.free_text.personal_details import Mark, marks_in, pieces
+from evaluation.base.core.free_text.marks import Mark, marks_in
+from evaluation.base.core.free_text.personal_details import pieces
 
 register = template.Library()
 

@@ -354,4 +354,6 @@ def _rectification(plan: Plan, results: QuerySet[Result], day: date | None, rais
         or any(stage in plan.on_paper for stage in RAISING)
         or results.exclude(tally=None).exists()
     )
-    return problems | {"none_raised": not (problems["problems"] or raised.has_problem or unknown) and results.exists()}
+    return problems | {
+        "none_raised": not (problems["problems"] or raised.may_have_problem or unknown) and results.exists()
+    }

@@ -24,10 +24,8 @@ from evaluation.cycle.archive.style.templating import render_own
 from evaluation.cycle.archive.transitions import TYPE_SECTIONS
 from evaluation.cycle.archive.views.papers import plan_of
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.opinion.queries import read_by
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry
-from evaluation.cycle.result.raised.gathering import count_waiting
 
 
 class SectionBox(NamedTuple):
@@ -63,10 +61,8 @@ def write_paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
     form = SectionsForm(posted(request), plan=plan, key=key, paper=paper, meeting=meeting, by=request.membership)
 
     def page() -> dict[str, object]:
-        counts_opinions = entry.kind in {"news_brief", "presidium_report"}
-        unread = count_waiting(read_by(request.membership).filter(plan=plan)) if counts_opinions else 0
         tabs = {"meetings": meetings, "papers": _sharing(request.membership, plan, meeting, entry) if meeting else ()}
-        return _page(plan, entry, paper, form) | {"unread": unread, **tabs}
+        return _page(plan, entry, paper, form) | tabs
 
     then = redirect(request.get_full_path())
     if "news" in request.POST:  # saved first; 307 hands the same POST on

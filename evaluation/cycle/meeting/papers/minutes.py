@@ -13,7 +13,8 @@ from documents.papers import render
 from documents.speaking import in_chinese
 from documents.spelling import comparable
 from documents.statements.speeches import comment_on, paragraphs_of
-from evaluation.base.core.free_text.personal_details import marks_in, without_marks, without_numbers
+from evaluation.base.core.free_text.marks import marks_in, without_marks
+from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.count.boxes import joint_boxes
 from evaluation.cycle.meeting.count.corrections import with_meetings_aftermath

@@ -75,6 +75,15 @@ class ChoiceCell(forms.CharField):
         return _("“%(typed)s” is not clear. Enter one of: %(offered)s.") % {"typed": typed, "offered": offered}
 
 
+class OpenChoiceCell(ChoiceCell):
+    """Any short text. Its `choices` are only offered."""
+
+    def to_python(self, value: Any) -> str:
+        typed = " ".join((forms.CharField.to_python(self, value) or "").split())
+        forms.CharField.run_validators(self, typed)
+        return typed
+
+
 class SubjectCell(ChoiceCell):
     """The assessment of a deputy or other subject, by the whole name. A mark is needed only between namesakes here."""
 

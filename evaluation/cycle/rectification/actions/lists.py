@@ -16,7 +16,7 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import SUBJECT_ROLES
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.queries import counted_opinions
+from evaluation.cycle.opinion.queries import released_about
 from evaluation.cycle.plan.actions.common import close, reopen
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import rules_of
@@ -88,7 +88,7 @@ def add_item(
         raise ListClosed(name=assessment.subject.name, day=day)
     if not problem.strip():
         raise WordsNeeded(field=Item._meta.get_field("problem").verbose_name)  # noqa: SLF001 - Django documents it
-    if isinstance(raised, Opinion) and not counted_opinions(assessment).filter(pk=raised.pk).exists():
+    if isinstance(raised, Opinion) and not released_about(assessment).filter(pk=raised.pk).exists():
         raise NotReleased
     is_approved = speaks_for_office(by, assessment)
     _name, origin = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role in SUBJECT_ROLES else source))

@@ -10,7 +10,7 @@ from typing import Any
 from django.db import migrations
 from django.utils.text import Truncator
 
-from evaluation.base.core.free_text.personal_details import MASK, without_details, without_numbers
+from evaluation.work.station.migrations._released_patterns import MASK, without_details, without_numbers
 
 
 def find_borrowed(apps: Any, _editor: Any) -> None:

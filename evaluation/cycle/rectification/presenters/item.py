@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from documents.errors import Refusal
 from evaluation.base.cases.feedback import VoterFeedback
 from evaluation.base.cases.models import Step
-from evaluation.base.core.free_text.personal_details import marks_in, without_details
+from evaluation.base.core.free_text.marks import marks_in, without_details
 from evaluation.base.core.models import Recording
 from evaluation.base.core.recording import recordings_of
 from evaluation.base.core.transitions import Transition, allowed_among, may_record

@@ -1,6 +1,7 @@
 """Keeps the voters behind an item out of what the office writes for its deputy."""
 
-from evaluation.base.core.free_text.personal_details import Mark, places_of, without_marks
+from evaluation.base.core.free_text.marks import Mark, without_marks
+from evaluation.base.core.free_text.personal_details import places_of
 from evaluation.cycle.opinion.marking import Marker
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.problems.raised import opinions_behind
@@ -22,5 +23,6 @@ def without_voters(text: str, item: Item) -> str:
 
 
 def as_passed_on(text: str, item: Item) -> str:
-    """A voter's note for the deputy: masked like an opinion, too."""
-    return Marker(item.assessment)(without_voters(text, item)).wording
+    """A voter's note for the deputy: nobody reads it first, so all its marks are masked."""
+    note = without_voters(text, item)
+    return without_marks(note, Marker(item.assessment)(note).marks)

@@ -7,7 +7,8 @@ from typing import Any
 from django.db.models import Model, Q
 from django.utils.text import Truncator
 
-from evaluation.base.core.free_text.personal_details import MASK, without_details
+from evaluation.base.core.free_text.marks import without_details
+from evaluation.base.core.free_text.personal_details import MASK
 from evaluation.base.core.models import Notice
 from evaluation.base.core.recording import in_person
 from evaluation.base.core.texts import bare

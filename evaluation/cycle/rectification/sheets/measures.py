@@ -21,7 +21,7 @@ from documents.rollback import atomic_with_files
 from evaluation.base.core.audit import told_together
 from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.forms.doubts import question
-from evaluation.base.core.free_text.personal_details import without_details
+from evaluation.base.core.free_text.marks import without_details
 from evaluation.base.core.models import Todo
 from evaluation.base.core.recording import recording
 from evaluation.base.core.transitions import allowed

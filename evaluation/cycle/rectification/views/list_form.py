@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.fields import DayField, ReasonField
 from documents.forms.limits import LongTextField
 from documents.forms.seen import decides_on
-from evaluation.base.core.free_text.personal_details import without_details
+from evaluation.base.core.free_text.marks import without_details
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import SUBJECT_ROLES
 from evaluation.cycle.plan.models import Assessment

@@ -31,11 +31,11 @@ class RaisedCounts:
     """
 
     collected: list[Opinion]
-    natures: Counter[Nature]  # of the collected ones
+    natures: Counter[Nature]  # of the collected ones; empty while one of them waits
     voiced: int
     referred: int  # of the collected ones
     voiced_referred: int
-    has_problem: bool
+    may_have_problem: bool  # one names a problem, or has not been read
     problems: Counter[RaisedState] = field(default_factory=Counter)  # collected and voiced ones
     has_late_opinion: bool = False  # one was heard on the day of its subject's meeting, or after it
     on_ballots: int = 0  # of the voiced ones
@@ -51,21 +51,22 @@ def count_raised(assessments: Assessments) -> RaisedCounts:
     entries = list(filter(is_counted, chain.from_iterable(as_told(assessments).values())))
     referred = [raised.is_collected for raised in entries if raised.state == RaisedState.REFERRED]
     collected = _opinions(entries)
+    read = [raised for raised in entries if raised.wording or raised.state != RaisedState.WAITING]
     return RaisedCounts(
         collected=collected,
-        natures=Counter(raised.nature for raised in entries if raised.is_collected),
+        natures=Counter(() if _unread(entries) else (raised.nature for raised in entries if raised.is_collected)),
         voiced=sum(not raised.is_collected for raised in entries),
         referred=referred.count(True),
         voiced_referred=referred.count(False),
-        has_problem=any(raised.is_problem for raised in entries),
-        problems=Counter(raised.state for raised in entries if raised.is_problem),
+        may_have_problem=len(read) < len(entries) or any(raised.is_problem for raised in read),
+        problems=Counter(raised.state for raised in read if raised.is_problem),
         has_late_opinion=bool(collected) and _has_late(collected, assessments),
         on_ballots=sum(raised.source == BALLOT for raised in entries),
     )
 
 
 def _unread(entries: Iterable[Raised]) -> int:
-    return sum(one.is_collected and one.state == RaisedState.WAITING and not is_counted(one) for one in entries)
+    return sum(one.is_collected and one.state == RaisedState.WAITING and not one.wording for one in entries)
 
 
 def _opinions(entries: Iterable[Raised]) -> list[Opinion]:
@@ -106,7 +107,7 @@ def opinion_summary(assessment: Assessment) -> OpinionSummary:
         period=span_words(min(days), max(days), assessment.plan.year) if days else "",
         channels=tuple(ChannelRow(channel=channel, count=count) for channel, count in _channels(collected).items()),
         topics=tuple(_line(lines[place]) for place in sorted(lines)),
-        withheld=len(collected) - len(worded),
+        withheld=len(collected) - len(worded) - _unread(entries),
         unread=_unread(entries),
     )
 

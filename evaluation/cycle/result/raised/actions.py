@@ -41,7 +41,7 @@ def _reword(raised: Raised, wording: str) -> None:
             row.topic.title, row.shows_wording = clean_text(wording, LONGEST_TITLE), False
             row.topic.save(update_fields=["title"])
         case Opinion():
-            own_words, row.text, row.is_checked = row.own_words, wording, True
+            own_words, row.text = row.own_words, wording
             row.original = "" if wording == own_words else own_words
         case Remark():
             row.wording = "" if wording == row.text else wording

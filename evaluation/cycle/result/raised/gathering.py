@@ -10,9 +10,9 @@ from django.db.models import F, Q, QuerySet, TextChoices
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.meeting.states import RemarkKind
-from evaluation.cycle.opinion.collation.decisions import nature_of
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.states import Channel, Nature, OpinionState
 from evaluation.cycle.plan.models import Assessment
@@ -69,6 +69,11 @@ class Raised:
         return self.state in {RaisedState.REFERRED, RaisedState.SET_ASIDE}
 
     @property
+    def shares_wording(self) -> bool:
+        """Return whether its topic is all that the deputy reads of it."""
+        return bool(self.title) and self.wording == self.title
+
+    @property
     def is_problem(self) -> bool:
         return self.nature == Nature.PROBLEM
 
@@ -123,7 +128,7 @@ def _opinions(assessments: Assessments, wanted: Q) -> Iterator[Raised]:
             origin=opinion,
             assessment_id=opinion.assessment_id,
             source=opinion.channel,
-            nature=nature_of(opinion),
+            nature=opinion.nature,
             state=state,
             wording=wording if is_passed_on else "",
             title=title,
@@ -148,7 +153,7 @@ def _remarks(assessments: Assessments) -> Iterator[Raised]:
             source=remark.kind,
             nature=_nature(remark, state),
             state=state,
-            wording=remark.wording or remark.text if state == RaisedState.PASSED_ON else "",
+            wording=without_numbers(remark.wording or remark.text) if state == RaisedState.PASSED_ON else "",
             reason=remark.state_reason,
         )
 

@@ -7,12 +7,14 @@ from typing import TYPE_CHECKING, Any, ClassVar
 from django import forms
 from django.template.loader import render_to_string
 from django.utils import timezone
-from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from documents.forms.fields import ReasonField
+from documents.forms.merging import proposed
+from documents.forms.seen import decides_on
 from documents.statements.headings import POINT_NUMBER
+from evaluation.base.core.forms.doubts import tick_for
 from evaluation.base.core.free_text.submissions import LONGEST
 from evaluation.base.core.templatetags.marks import highlighted
 from evaluation.base.roster.models import Membership
@@ -20,16 +22,14 @@ from evaluation.cycle.meeting.actions.run_sheet import add_remark, change_remark
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.opinion import actions
-from evaluation.cycle.opinion.collation.form import fingerprint
-from evaluation.cycle.opinion.collation.page import WHY_MARKED
-from evaluation.cycle.opinion.marking import Marking
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.rules import LONGEST_CELL, NO_OPINION, says_nothing
 from evaluation.cycle.opinion.sheets.columns import CHANNELS, NATURE, OPINIONS
 from evaluation.cycle.opinion.states import DECIDED, NATURE_WORDS, Channel, Nature
+from evaluation.cycle.opinion.topics.proposals import Proposal
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, SubjectCell, TextCell
+from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, OpenChoiceCell, SubjectCell, TextCell
 from evaluation.cycle.plan.sheets.forms import SheetRow
 from evaluation.cycle.result.errors import NoBallotComments, NotHeard
 from evaluation.cycle.result.models import VoterRemark
@@ -49,47 +49,14 @@ _SOURCE_WORDS = {
     "提问": RemarkKind.QUESTION,
     **dict.fromkeys(("票面", "票面意见", "选票"), BALLOT),
 }
-_OUTCOMES = [
-    (PASSED_ON, pgettext_lazy("opinion", "Release")),
-    (WAITING, WAITING.label),
-    (REFERRED, pgettext_lazy("opinion", "Refer")),
-    (SET_ASIDE, SET_ASIDE.label),
-]
-_OUTCOME_WORDS = {"通过": PASSED_ON, "转告": PASSED_ON, "转办": REFERRED, "不转告": SET_ASIDE}
+SHARED = "shared"  # passed on in the words of its topic, and not in its own
+PUT_AWAY = [(REFERRED, pgettext_lazy("opinion", "Refer")), (SET_ASIDE, SET_ASIDE.label)]
+PUT_AWAY_WORDS = {"转办": REFERRED, "不转告": SET_ASIDE}
+_OUTCOMES = [(SHARED, _("Pass on the topic only")), *PUT_AWAY]
+_OF_AN_OPINION, _OF_A_REMARK = ("day", "place", "topic"), ("speaker", "answer")  # the cells that only these have
 # The number of a part. 三、四组 has none, and 2、3.5米 has one.
 _FIRSTLY = re.compile(rf"^(?!.、[一二三四五六七八九十])(?:{POINT_NUMBER.pattern}|\d、(?=\d+\.\d))[，：、]?(?=.)")
 _SPLIT = re.compile(r"[，,、；;]?\s*[|｜]\s*[，,、；;]?")
-
-
-def ask_about(row: SheetRow, marking: Marking, *, is_known: bool = False) -> None:
-    """Send the row back once, with its marks and a wording. What was shown holds only for these very words.
-
-    The wording is only proposed: the row `is_held` until it is changed, or ticked as one that can stand.
-    """
-    typed = row.cleaned_data
-    shown = _as_shown(typed["about"], typed["text"], is_known=is_known)
-    was_shown = row.data.get(row.add_prefix("shown")) == shown
-    sent = row.data.get(row.add_prefix("wording"), "").replace("\0", "").strip()
-    wording = sent if was_shown else marking.wording
-    stands = was_shown and row.add_prefix("looked") in row.data
-    is_as_proposed = wording.split() == marking.wording.split()
-    typed["is_held"] = bool(marking) and (not wording or (is_as_proposed and not stands))
-    typed["wording"] = wording if marking and not typed["is_held"] else ""
-    row.below = _note(row, typed["text"], marking, shown, is_known=is_known, wording=wording, stands=stands)
-    if not was_shown:
-        row.add_error(None, _("Check this opinion, then save again."))
-
-
-def _as_shown(about: Assessment, text: str, *, is_known: bool = False) -> str:
-    """Return the proof that a page showed these words. No field carries it, so no merge of a stale page adds it."""
-    return fingerprint(str(about.pk), str(is_known), text)
-
-
-def _note(row: SheetRow, text: str, marking: Marking, shown: str, **facts: object) -> str:
-    kinds = [*marking.doubts, *(mark.kind for mark in marking.marks)]
-    reasons = list(dict.fromkeys(str(WHY_MARKED[kind]) for kind in kinds))
-    marks = {"prefix": row.prefix, "shown": shown, "words": highlighted(text, marking.marks), "reasons": reasons}
-    return render_to_string("result/raised_note.html", marks | facts)
 
 
 def present_words(origin: Origin) -> str:
@@ -102,7 +69,10 @@ def _listed_as(origin: Origin) -> list[str]:
 
 
 class OpinionSheetRow(SheetRow):
-    """Saving a row passes it on, once it has a nature. One with marks comes back first, with a note under it."""
+    """A stored row is passed on by its own tick. A new one is passed on if it has a nature and no mark.
+
+    What was said openly in the hall needs neither a tick nor a look at its marks.
+    """
 
     item: Raised | None
     sheet: "OpinionSheet"
@@ -122,35 +92,62 @@ class OpinionSheetRow(SheetRow):
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
     speaker = forms.CharField(label=_("Speaker"), required=False, max_length=60)
     answer = TextCell(label=_("Answer"), required=False)
+    topic = OpenChoiceCell(label=pgettext_lazy("opinion", "Topic"), required=False)
+    passes = forms.BooleanField(label=_("Read, pass on"), required=False)
     outcome = ChoiceCell(
-        label=pgettext_lazy("outcome", "Handling"), choices=_OUTCOMES, synonyms=_OUTCOME_WORDS, required=False
+        label=pgettext_lazy("outcome", "Handling"), choices=_OUTCOMES, synonyms=PUT_AWAY_WORDS, required=False
     )
     reason = ReasonField(label=_("Reason, or receiving body"), required=False)
 
     def prepare(self) -> None:
         if self.item is None:
+            self.show(passes="")
             return
         raised, origin = self.item, self.item.origin
         about, text = self.sheet.subjects[raised.assessment_id], present_words(origin)
         self.initial.update(about=about, text=text, channel=raised.source, reason=raised.reason)
         self.initial.update(nature=raised.nature if raised.nature in DECIDED else "")
-        self.initial.update(outcome="" if raised.state == WAITING else raised.state)
+        self.initial.update(outcome=SHARED if raised.shares_wording else raised.state if raised.is_put_away else "")
+        self.initial.update(passes=raised.is_passed_on and not raised.shares_wording)
         self._prepare_source(origin)
+        self._prepare_topic(origin)
         for field in self.fields.values():
             field.widget.attrs["placeholder"] = ""
-        if raised.state == WAITING:
-            self.fields["outcome"].widget.attrs["placeholder"] = WAITING.label
         if raised.nature not in DECIDED and "nature" in self.fields:
             self.fields["nature"].widget.attrs["placeholder"] = Nature.UNDECIDED.label
+        if isinstance(origin, Remark) and raised.state != WAITING:
+            self.show(passes="")
+        elif not self.initial["passes"]:
+            decides_on(self, self.name, about.pk, text)  # a tick holds only for the words that were shown
+        self._note(about, origin, text)
+
+    def _prepare_topic(self, origin: Origin) -> None:
+        if not isinstance(origin, Opinion):
+            self.show(topic="")
+        elif self._proposal:
+            self.initial["topic"] = proposed(self._proposal.title_for(origin.nature))
+        else:
+            self.initial["topic"] = origin.topic.title if origin.topic else ""
+
+    @cached_property
+    def _proposal(self) -> Proposal | None:
+        """A row that was passed on gets one only if the clerk has asked for that."""
+        raised = self.item
+        if raised and isinstance(raised.origin, Opinion) and (raised.state == WAITING or self.sheet.proposes_for_all):
+            return self.sheet.proposals.get(raised.origin.pk)
+        return None
+
+    def _note(self, about: Assessment, origin: Origin, text: str) -> None:
+        """Put under the row its marks while it waits, and the voter's own words if it has others."""
         raw_words = origin.text if isinstance(origin, Remark) else origin.own_words
-        stored = {"raw_words": raw_words if raw_words != text else "", "title": raised.wording != text and raised.title}
-        if raised.state == WAITING or self._marking:
-            marking = self._marking or Marking((), (), text)
-            self.below = _note(self, text, marking, _as_shown(about, text), wording=marking.wording, **stored)
-        elif any(stored.values()):
-            self.below = render_to_string("result/raised_note.html", stored)
+        facts: dict[str, object] = {"raw_words": raw_words if raw_words != text else ""}
+        if self.item and self.item.state == WAITING and (marking := self.sheet.markers[about](text)):
+            facts |= {"words": highlighted(text, marking.marks), "reasons": marking.reasons, "prefix": self.prefix}
+            self.fields["passes"].widget.attrs["aria-describedby"] = f"{self.prefix}-words"
         if about.subject.name != about.subject.plain_name:  # the cell cuts off what tells namesakes apart
-            self.below = format_html('<p class="soft">{}</p>{}', about.subject.name, self.below)
+            facts["namesake"] = about.subject.name
+        if any(facts.values()):
+            self.below = render_to_string("result/raised_note.html", facts)
 
     @cached_property
     def name(self) -> str:
@@ -173,25 +170,10 @@ class OpinionSheetRow(SheetRow):
         self.show(**{name: "" for name in ("day", "place", "speaker", "answer") if name not in own})
 
     @cached_property
-    def _marking(self) -> Marking | None:
-        """What is marked in a stored thing that nobody has looked at."""
-        raised = self.item
-        if raised is None or raised.is_passed_on or getattr(raised.origin, "is_checked", False):
-            return None
-        return self.sheet.markers[self.initial["about"]](self.initial["text"]) or None
-
-    @cached_property
     def is_filled(self) -> bool:
-        """A waiting row counts once its wording is checked, or the sheet says that all of them were read."""
-        is_entered = super().is_filled
-        if is_entered or self.item is None:
-            return is_entered
-        if self.data.get(self.add_prefix("shown")) != _as_shown(self.initial["about"], self.initial["text"]):
-            return False
-        if marking := self._marking:
-            wording = self.data.get(self.add_prefix("wording"), marking.wording)
-            return self.add_prefix("looked") in self.data or wording.split() != marking.wording.split()
-        return self.item.state == WAITING and "passes_all" in self.data
+        """Where the clerk has asked for topics, saving accepts those that she left in rows that were passed on."""
+        is_accepted = bool(self._proposal and self.item and self.item.is_passed_on and self["topic"].data)
+        return super().is_filled or is_accepted
 
     def clean(self) -> dict[str, Any]:
         """A stored row takes no value from the sheet."""
@@ -208,60 +190,120 @@ class OpinionSheetRow(SheetRow):
         text, *typed["parts"] = [part.strip() for part in _SPLIT.split(text) if part.strip()] or [text]
         if typed["parts"]:
             text, *typed["parts"] = [_FIRSTLY.sub("", part) for part in (text, *typed["parts"])]
-        is_changed = bool({"about", "text"} & set(self.changed_data))
         if typed["parts"] and self.item and "text" not in self.changed_data:
             text, typed["parts"] = typed["text"], []
         typed["text"] = text
-        is_known = not self.item and self.sheet.is_known(about, typed.get("channel"), typed.get("day"), text)
-        if (is_changed or self._marking) and typed.get("outcome") not in {REFERRED, SET_ASIDE}:
-            marking = self.sheet.markers[about](text)
-            if marking or is_known:
-                ask_about(self, marking, is_known=is_known)
+        if self._proposal and typed.get("nature") and typed.get("topic") == self["topic"].initial:
+            typed["topic"] = self._proposal.title_for(typed["nature"])
+        if not self.errors:
+            self._check_decision(typed)
+        if not self.item and self.sheet.is_known(about, typed.get("channel"), typed.get("day"), text):
+            self._ask_if_said_twice(about, text)
         return typed
+
+    def _ask_if_said_twice(self, about: Assessment, text: str) -> None:
+        """Send the row back once. No field carries the proof that it was, so no merge of a stale page adds it."""
+        proof = tick_for(f"{about.pk}:{text}")
+        self.below = render_to_string("result/raised_note.html", {"prefix": self.prefix, "said_twice": proof})
+        if self.data.get(self.add_prefix("twice")) != proof:
+            self.add_error(None, _("Check this opinion, then save again."))
+
+    @property
+    def _source(self) -> str:
+        return str(self.cleaned_data.get("channel") or self.initial.get("channel", ""))
+
+    @property
+    def _is_of_hall(self) -> bool:
+        return self._source in RemarkKind.values
+
+    @property
+    def _outcome(self) -> str:
+        """Return the row's handling. A new tick overrules one that was stored and left as it stood."""
+        is_overruled = self.cleaned_data.get("passes") and "passes" in self.changed_data
+        return "" if is_overruled and "outcome" not in self.changed_data else self.cleaned_data.get("outcome", "")
+
+    def _check_decision(self, typed: dict[str, Any]) -> None:
+        if self._outcome in {REFERRED, SET_ASIDE} or (not self.item and says_nothing(typed["text"])):
+            return
+        if self._outcome == SHARED and not typed.get("topic"):
+            self.add_error("outcome", _("This row has no topic. Enter one, or empty this cell."))
+        is_decided = typed.get("passes") or self._outcome == SHARED or (self._is_of_hall and not self.item)
+        if is_decided and not typed["nature"] and self._source != RemarkKind.QUESTION:
+            self.add_error("nature", _("Choose its kind."))
 
     def _check_new(self, typed: dict[str, Any]) -> None:
         """Nothing that was typed is dropped without a word."""
         source = typed.get("channel")
         if not source:
             return
-        foreign = ("day", "place") if source in IN_THE_HALL else ("speaker", "answer")
-        for name in ("day", "place", "speaker", "answer") if source == BALLOT else foreign:
+        foreign = _OF_AN_OPINION if source in IN_THE_HALL else _OF_A_REMARK
+        for name in (*_OF_AN_OPINION, *_OF_A_REMARK) if source == BALLOT else foreign:
             if name in self.fields and name not in self.errors and self[name].data:
                 self.add_error(name, _("This source has no such detail. Empty the cell."))
         longest = LONGEST_REMARK if source == BALLOT else LONGEST
         if len(typed.get("text", "")) > longest:
             self.add_error("text", _("This is too long. The most is %(longest)s characters.") % {"longest": longest})
 
-    def _settlement(self) -> Settlement:
-        """Without a nature it waits: only the office can tell praise from a problem, also in each part of a new row."""
+    def _state(self) -> RaisedState:
         typed = self.cleaned_data
-        if not (self.item or typed.get("outcome")) and says_nothing(typed["text"]):
+        if self._outcome:
+            return PASSED_ON if self._outcome == SHARED else RaisedState(self._outcome)
+        if "passes" in self.fields:
+            return PASSED_ON if typed["passes"] else WAITING
+        if self._is_of_hall:
+            return PASSED_ON
+        is_plain = typed["nature"] and not typed["parts"] and not self.sheet.markers[typed["about"]](typed["text"])
+        return PASSED_ON if is_plain else WAITING
+
+    def _wording(self) -> str:
+        """Return the words that take the place of the stored ones, or nothing if those stay."""
+        typed = self.cleaned_data
+        if self._outcome == SHARED:
+            return str(typed["topic"])
+        if self.item and "text" in self.changed_data:
+            return str(typed["text"])
+        return ""
+
+    def _settlement(self) -> Settlement:
+        """Only the office can tell praise from a problem, so the parts of a new opinion have no nature yet."""
+        typed = self.cleaned_data
+        if not (self.item or self._outcome) and says_nothing(typed["text"]):
             return Settlement(SET_ASIDE, reason=NO_OPINION)
-        state = RaisedState(typed.get("outcome") or PASSED_ON)
-        nature = "" if typed["parts"] and not self.item else typed["nature"]
-        if state == PASSED_ON and (typed.get("is_held") or not nature):
-            state = WAITING
-        is_retyped = self.item and "text" in self.changed_data and not typed.get("is_held")
-        wording = typed.get("wording") or (typed["text"] if is_retyped else "")
-        return Settlement(state, nature, wording, typed.get("reason", ""), typed["about"])
+        nature = "" if typed["parts"] and not (self.item or self._is_of_hall or self._outcome) else typed["nature"]
+        return Settlement(self._state(), nature, self._wording(), typed.get("reason", ""), typed["about"])
 
     def save(self, by: Membership) -> None:
         """It has its own day, so it needs no recording."""
         typed, settlement = self.cleaned_data, self._settlement()
         if self.item:
-            about, origin = self.initial["about"], self.item.origin
-            if typed["parts"]:
-                split_raised(assessment=about, origin=origin, parts=typed["parts"], by=by)
-            self._correct(origin, by)
-            settle(assessment=about, origin=origin, settlement=settlement, by=by)
-            if settlement.state in {REFERRED, SET_ASIDE}:
-                self.sheet.still_listed += bool(_listed_as(origin))
-            elif self.item.is_problem and settlement.nature in {Nature.PRAISE, Nature.OTHER}:
-                self.sheet.no_longer_problems |= dict.fromkeys(_listed_as(origin), settlement.wording or typed["text"])
+            self._change(self.item, settlement, by)
         else:
             self._add(typed, settlement, by)
         self.sheet.released += settlement.state == PASSED_ON and not (self.item and self.item.is_passed_on)
-        self.sheet.left_waiting += (settlement.state == WAITING) + len(typed["parts"])
+        self.sheet.left_waiting += (settlement.state == WAITING) + len(typed["parts"]) * (not self._is_of_hall)
+
+    def _change(self, raised: Raised, settlement: Settlement, by: Membership) -> None:
+        typed, about, origin = self.cleaned_data, self.initial["about"], raised.origin
+        if typed["parts"]:
+            split_raised(assessment=about, origin=origin, parts=typed["parts"], by=by)
+        self._correct(origin, by)
+        if isinstance(origin, Opinion) and raised.shares_wording and settlement.state == WAITING:
+            actions.restore_opinion(opinion=origin, by=by)
+        settle(assessment=about, origin=origin, settlement=settlement, by=by)
+        if settlement.state in {REFERRED, SET_ASIDE}:
+            self.sheet.still_listed += bool(_listed_as(origin))
+            return
+        if raised.is_problem and settlement.nature in {Nature.PRAISE, Nature.OTHER}:
+            self.sheet.no_longer_problems |= dict.fromkeys(_listed_as(origin), settlement.wording or typed["text"])
+        if isinstance(origin, Opinion) and (self._proposal or {"about", "nature", "topic"} & set(self.changed_data)):
+            self._file_under_topic(origin, settlement, had_one=bool(self._proposal or origin.topic_id))
+
+    def _file_under_topic(self, opinion: Opinion, settlement: Settlement, *, had_one: bool = False) -> None:
+        """The sheet files all of a topic at once, so that a rectification item stays with them."""
+        typed = self.cleaned_data
+        if typed.get("topic") or had_one:
+            nature = Nature(settlement.nature or Nature.UNDECIDED)
+            self.sheet.filed[typed["about"]][typed["topic"], nature].append(opinion.pk)
 
     def _correct(self, origin: Origin, by: Membership) -> None:
         """Put right the details of its source. A slip in the minutes is mended there, unless it has another wording."""
@@ -279,15 +321,13 @@ class OpinionSheetRow(SheetRow):
         elif isinstance(origin, Opinion) and changed & {"channel", "day", "place"}:
             details = {"channel": typed["channel"], "heard_on": typed.get("day"), "place": typed.get("place")}
             actions.correct_opinion(opinion=origin, by=by, **details)
-        if typed.get("is_held") and "text" in changed and (not isinstance(origin, Remark) or origin.wording):
-            raise forms.ValidationError(_("Change the wording under this row, or tick the box there."))
 
     def _add(self, typed: dict[str, Any], settlement: Settlement, by: Membership) -> None:
         if typed["channel"] in IN_THE_HALL:
             remark = self._add_remark(typed, by)
+            settle(assessment=typed["about"], origin=remark, settlement=settlement, by=by)
             if typed["parts"]:
                 split_raised(assessment=typed["about"], origin=remark, parts=typed["parts"], by=by)
-            settle(assessment=typed["about"], origin=remark, settlement=settlement, by=by)
             return
         for text, settled in ((typed["text"], settlement), *((part, Settlement(WAITING)) for part in typed["parts"])):
             if typed["channel"] == BALLOT:
@@ -313,6 +353,8 @@ class OpinionSheetRow(SheetRow):
             settle(assessment=about, origin=opinion, settlement=settlement, by=by)
         else:
             self.sheet.decided[about].append(opinion)
+        if settlement.state in {WAITING, PASSED_ON} and not typed["parts"]:
+            self._file_under_topic(opinion, settlement)
 
     def _add_remark(self, typed: dict[str, Any], by: Membership) -> Remark:
         about = typed["about"]

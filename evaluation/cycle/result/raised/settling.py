@@ -167,13 +167,15 @@ def apply_settlement(row: Remark | VoterRemark, settlement: Settlement) -> None:
     row.state = (_OF_A_REMARK if isinstance(row, Remark) else _OF_A_COMMENT)[settlement.state]
     if settlement.wording:
         _word(row, settlement.wording)
+    elif settlement.state == PASSED_ON and isinstance(row, VoterRemark):
+        _word(row, row.text)  # masks people's numbers
 
 
 def _word(row: Origin, text: str) -> None:
     wording = without_numbers(checks.clean_text(text, LONGEST_CELL))
     match row:
         case Opinion():
-            row.original, row.text, row.is_checked = row.own_words, wording, False
+            row.original, row.text = row.own_words, wording
         case Remark():
             row.wording = "" if wording == row.text else wording
         case _:
@@ -182,19 +184,19 @@ def _word(row: Origin, text: str) -> None:
 
 @action(SPLIT_RAISED)
 def split_raised(*, assessment: Assessment, origin: Origin, parts: Sequence[str], by: Membership) -> Logged[None]:
-    """Make a thing of its own of each part of `origin`. They wait, with its source, raw words and answer.
+    """Make a thing of its own of each part of `origin`, with its source, raw words and answer.
 
+    The parts wait without a nature, unless they were said openly in the hall: those keep the nature of the whole.
     `origin` stays as it is: whoever splits it words it anew. Raises NotAllowed, EmptyText, TooLong, TextTooLong.
     """
     row = _handled(origin, assessment, by).get()
     for text in parts:
         part = copy(row)
-        part.pk, part.is_problem, part.state_reason = None, False, ""
-        part.state = OpinionState.UNREAD  # the value of all three tables
+        part.pk, part.state_reason = None, ""
         if isinstance(part, Remark):
-            part.text, part.wording, part.is_praise = checks.clean_text(text, LONGEST_CELL), "", False
+            part.text, part.wording, part.state = checks.clean_text(text, LONGEST_CELL), "", OpinionState.KEPT
         else:
-            part.is_praise = None
+            part.is_problem, part.is_praise, part.state = False, None, OpinionState.UNREAD  # the value of both tables
             _word(part, text)
         if isinstance(part, Opinion):
             part.topic, part.shows_wording = None, False

@@ -1,7 +1,7 @@
 """The one sheet on which opinions, remarks in the hall and comments on ballots are entered, read and passed on."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
@@ -15,12 +15,13 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Attendee, Remark
-from evaluation.cycle.opinion.actions import release_opinions
+from evaluation.cycle.opinion.actions import Placing, arrange_opinions, release_opinions
 from evaluation.cycle.opinion.closing import close_all
 from evaluation.cycle.opinion.marking import Marker, markers_of
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.queries import collectable, read_by, reviewed_by, within_reach
-from evaluation.cycle.opinion.states import DECIDED, Channel
+from evaluation.cycle.opinion.queries import collectable, read_by, reviewed_by, topics_of_office, within_reach
+from evaluation.cycle.opinion.states import Channel, Nature
+from evaluation.cycle.opinion.topics.proposals import Proposal, propose_topics
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import listed_in, rules_of
 from evaluation.cycle.plan.sheets.forms import Sheet
@@ -40,6 +41,7 @@ class OpinionSheet(Sheet):
     """The office has a row for each thing that was raised; anybody else for each that they typed.
 
     `?about=` narrows it to one deputy, and `?source=` names the source of new rows.
+    `?topics=all` proposes topics for the rows that were passed on too, and not only for those that wait.
     `released` and `left_waiting` count what `save` did.
     """
 
@@ -47,7 +49,6 @@ class OpinionSheet(Sheet):
     use_required_attribute = False
     channel = forms.ChoiceField(label=_("Source"))
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
-    passes_all = forms.BooleanField(label=_("I have read all that waits: pass on what has a kind"), required=False)
     closes = forms.BooleanField(label=_("These are all: close the collection, and its posters"), required=False)
     closed_on = DayField(
         label=_("Collection ended on"), required=False, help_text=_("Leave empty for the day of the last opinion.")
@@ -67,6 +68,9 @@ class OpinionSheet(Sheet):
         self.only = next((about for about in self.deputies if about.code == request.GET.get("about")), None)
         self.stored = list(self._stored(by))
         self.shown = list(items) or self._shown(request)
+        self.proposes_for_all = request.GET.get("topics") == "all"
+        # by deputy, and by the title and nature of a topic: the IDs of the opinions that `finish` puts under it
+        self.filed: dict[Assessment, dict[tuple[str, Nature], list[int]]] = defaultdict(lambda: defaultdict(list))
         self.decided: dict[Assessment, list[Opinion]] = defaultdict(list)
         self.comments: dict[Assessment, list[VoterRemark]] = defaultdict(list)
         self.released = self.left_waiting = 0
@@ -106,9 +110,32 @@ class OpinionSheet(Sheet):
         columns: dict[str, Any] = self.columns
         columns["about"].offer(self.deputies)
         columns["channel"].choices = sources
+        columns["topic"].choices = [(title, title) for title in self._titles()]
         self._offer_sources(sources)
         self.fields["day"].label = _("Date")
         self._drop_unused()
+
+    @cached_property
+    def _standing_opinions(self) -> list[Opinion]:
+        """Return those that wait or were passed on, about each deputy who has a row here."""
+        subjects = {raised.assessment_id for raised in self.shown}
+        standing = (raised.origin for raised in self.stored if not raised.is_put_away)
+        return [origin for origin in standing if isinstance(origin, Opinion) and origin.assessment_id in subjects]
+
+    @cached_property
+    def proposals(self) -> dict[int, Proposal]:
+        """Return the proposed topics, by the ID of their opinion."""
+        opinions = self._standing_opinions
+        return propose_topics(opinions, topics_of_office(self.plan.congress_id)) if opinions else {}
+
+    @property
+    def could_propose_more(self) -> bool:
+        """Return whether `?topics=all` would propose a further topic."""
+        passed_on = (raised.origin.pk for raised in self.shown if raised.is_collected and raised.is_passed_on)
+        return not self.proposes_for_all and any(number in self.proposals for number in passed_on)
+
+    def _titles(self) -> list[str]:
+        return sorted({opinion.topic.title for opinion in self._standing_opinions if opinion.topic})
 
     def _offer_sources(self, sources: list[tuple[str, Any]]) -> None:
         asked = self.request.GET.get("source") or (IN_THE_HALL[0] if self.turns and not self.collecting else "")
@@ -126,13 +153,14 @@ class OpinionSheet(Sheet):
             del self.columns[name]
         if not self.shown:
             del self.columns["outcome"], self.columns["reason"]
+        if not any(raised.is_collected for raised in self.shown):
+            del self.columns["topic"]
+        if all(isinstance(raised.origin, Remark) and raised.state != RaisedState.WAITING for raised in self.shown):
+            del self.columns["passes"]
         if not self.asks_for_kinds:
             del self.columns["nature"]
-        waiting = [raised for raised in self.shown if raised.state == RaisedState.WAITING]
-        has_ready = any(raised.nature in DECIDED or not self.asks_for_kinds for raised in waiting)
         unused = [
             *["day", "place"] * (is_of_hall and not self.collecting and "day" not in self.data),
-            *["passes_all"] * (not has_ready),
             *["closes", "closed_on"] * (not self.collecting),
             *["closed_on"] * (self.request.membership.role != Role.ORGANISER),
         ]
@@ -143,10 +171,6 @@ class OpinionSheet(Sheet):
         """Whoever says when the collection ended has closed it."""
         if self.cleaned_data.get("closed_on"):
             self.cleaned_data["closes"] = True
-        if "passes_all" in self.fields and not self.is_filled:
-            raise forms.ValidationError(
-                _("Tick “I have read all that waits” below the table. A marked row needs its own tick.")
-            )
         return super().clean()
 
     def full_clean(self) -> None:
@@ -193,10 +217,22 @@ class OpinionSheet(Sheet):
     def finish(self, by: Membership) -> None:
         for about, opinions in self.decided.items():
             release_opinions(assessment=about, opinions=opinions, by=by)
+        for about, filed in self.filed.items():
+            arrange_opinions(assessment=about, placings=list(self._placings(about, filed)), by=by)
         for about, comments in self.comments.items():
             add_comments(result=about.result, comments=comments, by=by)
         if self.cleaned_data.get("closes"):
             close_all(self.collecting, by, self.cleaned_data.get("closed_on"))
+
+    def _placings(self, about: Assessment, filed: Mapping[tuple[str, Nature], list[int]]) -> Iterator[Placing]:
+        """Rows of one deputy with the same title and the same nature are one topic."""
+        stored = {
+            (opinion.topic.title, opinion.nature): opinion.topic_id
+            for opinion in self._standing_opinions
+            if opinion.topic and opinion.assessment_id == about.pk
+        }
+        for (title, nature), numbers in filed.items():
+            yield Placing(numbers, nature, title or None, stored.get((title, nature)), stand_alone=not title)
 
 
 def _typist_of(raised: Raised) -> int | None:

@@ -13,11 +13,13 @@ from django.views.decorators.http import require_http_methods
 
 from evaluation.base.core.views import answer
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.opinion.queries import waiting_for
+from evaluation.cycle.opinion.queries import reviewed_by, within_reach
+from evaluation.cycle.opinion.transitions import ADD_WORDS
 from evaluation.cycle.opinion.views.opinions import reviewed_plan
 from evaluation.cycle.plan.queries import due_on
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.result.raised.gathering import count_waiting
+from evaluation.cycle.result.raised.late_sheet import LateSheet
 from evaluation.cycle.result.raised.sheet import OpinionSheet
 
 _QUOTED = 20  # characters
@@ -26,10 +28,14 @@ _QUOTED = 20  # characters
 @require_http_methods(["GET", "POST"])
 def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
     """It stays while something of this save waits. Else it returns to the year, or with `?then=telling` to that."""
-    sheet = OpinionSheet(request, reviewed_plan(request, code))
-
-    def facts() -> dict[str, int]:
-        return {"waiting": waiting_for(request.membership).filter(assessment__in=sheet.deputies).count()}
+    plan, by = reviewed_plan(request, code), request.membership
+    off_the_list = reviewed_by(by).filter(plan=plan, code=request.GET.get("about", "").replace("\0", ""))
+    if about := off_the_list.exclude(pk__in=within_reach(by).values("pk")).first():
+        late = LateSheet(request, about)
+        stay = redirect(request.get_full_path())
+        return answer(request, late.save, late, template="result/late_sheet.html", message=_("Saved."), then=stay)
+    sheet = OpinionSheet(request, plan)
+    facts = {"may_add_words": ADD_WORDS.role_may(by)}
 
     def go_on(saved: int) -> HttpResponse:
         if saved:
@@ -50,7 +56,7 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
         if sheet.cleaned_data.get("closes"):
             messages.success(request, _("Collection closed."))
         if sheet.left_waiting:
-            said = _("Opinions waiting: %(count)s. Each needs a kind and, if marked, a checked wording.")
+            said = _("Opinions waiting: %(count)s. Read each one, give it its kind, and tick it.")
             messages.warning(request, said % {"count": max(count_waiting(list(sheet.read)), sheet.left_waiting)})
         elif sheet.cleaned_data.get("closes") and (unread := count_waiting(list(sheet.read))):
             said = _("Opinions that wait, and have not been passed on: %s.") % unread

@@ -10,8 +10,8 @@ from django.db import migrations
 from django.db.models import OuterRef, Q, Subquery, Value
 from django.db.models.functions import Coalesce
 
-from evaluation.base.core.free_text import personal_details as details
 from evaluation.base.core.free_text.search import pairs_of
+from evaluation.work.station.migrations import _released_patterns as details
 
 GAP = "……"
 STOPS = "，。；！？,;!?"

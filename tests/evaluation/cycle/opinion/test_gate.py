@@ -13,7 +13,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.navigation import search
-from evaluation.cycle.opinion.queries import counted_opinions, summary
+from evaluation.cycle.opinion.queries import released_about, summary
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.result.papers.raised import opinion_summary
 from tests.evaluation.cycle.opinion.forums import forum_records
@@ -54,11 +54,10 @@ def test_deputy_and_papers_get_nothing_and_then_the_released_wording(about, peop
 
     opinions = by_every_way(about, people)
     assert not any("没管路灯" in text for text in passed_on())
-    assert actions.release_opinions(assessment=about, opinions=opinions, by=people.insider) == []
     for opinion in opinions:
         release_opinion(opinion, people.insider)
     assert all("唐小溪没管路灯" in text and "王桂兰" not in text and "1391234" not in text for text in passed_on())
-    assert {opinion.own_words.rstrip("。") for opinion in counted_opinions(about)} == {SAID}
+    assert {opinion.own_words.rstrip("。") for opinion in released_about(about)} == {SAID}
 
 
 def test_a_number_is_masked_even_if_the_office_leaves_it(about: Assessment, people: People) -> None:
@@ -82,7 +81,7 @@ def test_a_subject_who_is_an_organiser_too_finds_nothing_about_themselves(about,
     assert not search(both, "没管路灯").exists()
     browser = signed_in(both)
     assert "没管路灯" not in browser.get(reverse("list_opinions")).text
-    assert browser.get(reverse("collate_opinions", args=[about.code])).status_code == 404
+    assert browser.get(reverse("opinion_sheet", args=[about.plan.code])).status_code == 404
 
 
 @pytest.mark.slow

@@ -49,7 +49,11 @@ def test_a_general_opinion_is_in_the_letter_and_the_figures_add_up(about, people
             release_opinion(opinion, people.insider)
     letter, report = papers(about)
     assert ("今年雨水多" in letter.partition("其他意见")[2], "未经审核" in letter) == (True, False)
-    assert "意见3条，其中肯定性意见1条、问题和建议1条、其他意见1条。" in report
+    assert "意见4条。" in report, "one that waits is counted, and its kind is not known"
+    release_opinion(opinion, people.insider)
+    assert "意见4条，其中肯定性意见1条、问题和建议1条、其他意见2条。" in "".join(
+        lines_of(render(presidium_report(about.plan)))
+    )
 
 
 def test_the_choice_of_a_form_names_suggestions():

@@ -123,11 +123,11 @@ def test_the_anonymous_form_leaves_no_time_and_no_actor(
 def test_spam_is_held_and_not_dropped(
     poster: OpinionPoster, assessment: Assessment, system: Membership, people: People
 ) -> None:
-    posted = post_opinion(poster=poster, assessment=assessment, text="加微信看 http://x", by=system)
+    posted = post_opinion(poster=poster, assessment=assessment, text="请看 http://x", by=system)
     assert posted.opinion.state == OpinionState.QUARANTINED
     assert summary(assessment) == []
     release_opinion(posted.opinion, people.insider)
-    assert summary(assessment) == [("加微信看 http://x", 1)]
+    assert summary(assessment) == [("请看 http://x", 1)]
 
 
 def test_a_flood_is_held_from_the_limit_on(poster: OpinionPoster, assessment: Assessment, system: Membership) -> None:

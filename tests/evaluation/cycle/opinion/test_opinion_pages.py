@@ -18,7 +18,8 @@ from evaluation.cycle.opinion.queries import summary
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, return_item
 from evaluation.cycle.rectification.actions.lists import add_item
-from tests.evaluation.cycle.opinion.screen import Screen
+from tests.evaluation.cycle.opinion.reading import cell, tick
+from tests.evaluation.cycle.opinion.reading import sheet as opinion_sheet
 from tests.factories import make_assessment, make_plan, released
 from tests.people import People
 from tests.replacing import import_file
@@ -232,15 +233,14 @@ def test_moderating(assessment: Assessment, people: People, signed_in: SignIn) -
     browser = signed_in(people.insider)
     page = browser.get(reverse("moderate_opinions", args=[assessment.code])).content.decode()
     assert "待审核意见1条" in page, "said before the collection is closed over it"
-    screen = Screen(browser, assessment)
-    screen.press("save", typed={f"title-{screen.key_of(alike[0])}": "路灯"})
-    screen.press(f"set_aside:{held.pk}")
+    tab = opinion_sheet(browser, assessment).enter(cell(held, "outcome"), "不采纳").enter(cell(held, "reason"), "广告")
+    tab.enter(cell(alike[0], "topic"), "路灯").enter(cell(alike[1], "topic"), "路灯").press()
     assert Opinion.objects.get(pk=held.pk).state == "set_aside"
     told = signed_in(people.deputy).get(reverse("my_opinions")).content.decode()
     assert "路灯" in told
     assert "柳湾" not in told
     assert "http://x" not in told
-    screen.press(f"put_back:{held.pk}").press("release_all", typed={f"stands-{held.pk}": "on"})
+    tick(opinion_sheet(browser, assessment), held).press()
     held.refresh_from_db()
     assert held.state == "kept"
     assert "待审核意见1条" not in browser.get(reverse("moderate_opinions", args=[assessment.code])).content.decode()
@@ -260,8 +260,9 @@ def test_what_only_a_reader_finds_alike_is_gathered_and_what_was_let_through_by_
     texts = ("办理之后没有回访", "希望多问问群众满不满意", "加微信贷款")
     heard_ones = [heard(assessment, people.collector, text) for text in texts]
     browser = signed_in(people.insider)
-    screen = Screen(browser, assessment).press("new", *heard_ones[:2], typed={"note": "加强回访"})
-    screen.press("set_aside", heard_ones[2], typed={"note": "广告"})
+    tab = opinion_sheet(browser, assessment)
+    tab.enter(cell(heard_ones[0], "topic"), "加强回访").enter(cell(heard_ones[1], "topic"), "加强回访")
+    tab.enter(cell(heard_ones[2], "outcome"), "不采纳").enter(cell(heard_ones[2], "reason"), "广告").press()
     aside = Opinion.objects.get(pk=heard_ones[2].pk)
     assert (aside.state, aside.state_reason, aside.topic) == ("set_aside", "广告", None)
     told = signed_in(people.deputy).get(reverse("my_opinions")).content.decode()

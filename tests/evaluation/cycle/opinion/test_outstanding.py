@@ -14,7 +14,7 @@ from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
-from tests.evaluation.cycle.opinion.screen import Screen
+from tests.evaluation.cycle.opinion.reading import answer_late, sheet
 from tests.factories import make_assessment, make_plan, release_opinion
 from tests.people import People
 
@@ -53,14 +53,15 @@ def test_one_that_waits_in_a_sealed_year_is_still_asked_for_and_answered(
     posted, counted = post(about, people), post(about, people).opinion
     release_opinion(counted, people.insider)
     Plan.objects.update(state="sealed")
-    screen = Screen(signed_in(people.insider), about)
-    assert screen.address in [ask.url for ask in asked_of(people.insider)]
-    number = posted.opinion.pk
-    screen.press(f"refer:{number}", typed={f"note-{number}": "镇城建办"})
+    clerk = signed_in(people.insider)
+    address = sheet(clerk, about).address
+    assert address in [ask.url for ask in asked_of(people.insider)]
+    opinion = posted.opinion
+    answer_late(clerk, opinion, "转交", "镇城建办")
     assert "镇城建办" in client.post(reverse("look_up"), {"code": posted.private_code}).text
-    assert screen.address not in [ask.url for ask in asked_of(people.insider)]
-    screen.press(f"put_back:{number}")
-    assert Opinion.objects.get(pk=number).is_waiting
+    assert address not in [ask.url for ask in asked_of(people.insider)]
+    answer_late(clerk, opinion)
+    assert Opinion.objects.get(pk=opinion.pk).is_waiting
     with pytest.raises(Refusal):
         actions.set_aside_opinion(opinion=counted, reason="重复", by=people.insider)
     with pytest.raises(Refusal):
@@ -95,21 +96,22 @@ def test_whoever_closes_a_list_is_told_what_waits_and_what_still_comes_in(
 def test_one_about_a_deputy_who_left_the_list_is_named_asked_for_and_answered(
     about: Assessment, people: People, signed_in: SignedIn, state: str
 ) -> None:
-    number = post(about, people).opinion.pk
+    opinion = post(about, people).opinion
     Assessment.objects.update(participation="deferred")
     assert any("待审核意见1条" in line for line in unfinished(about.plan).going_on)
     Plan.objects.update(state=state)
-    screen = Screen(signed_in(people.insider), about)
-    assert screen.address in [ask.url for ask in asked_of(people.insider)]
-    screen.press(f"refer:{number}", typed={f"note-{number}": "镇城建办"})
+    clerk = signed_in(people.insider)
+    address = sheet(clerk, about).address
+    assert address in [ask.url for ask in asked_of(people.insider)]
+    answer_late(clerk, opinion, "转交", "镇城建办")
     assert Opinion.objects.get().referred_to == "镇城建办"
 
 
 def test_a_released_one_about_a_deferred_deputy_can_be_referred_before_sealing(about, people, signed_in):
-    number = post(about, people).opinion.pk
+    opinion = post(about, people).opinion
     Opinion.objects.update(state="kept", is_problem=True)
     Assessment.objects.update(participation="deferred")
     clerk = signed_in(people.insider)
     assert "本人述职的年度" in clerk.get(reverse("moderate_opinions", args=[about.code])).text
-    Screen(clerk, about).press(f"refer:{number}", typed={f"note-{number}": "镇城建办"})
+    answer_late(clerk, opinion, "转交", "镇城建办")
     assert Opinion.objects.get().referred_to == "镇城建办"

@@ -23,7 +23,7 @@ from evaluation.cycle.opinion.queries import problems_put_off, summary
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.result.raised.searching import referrals
 from tests.evaluation.cycle.archive.comparing.test_kept_copies import count, sealed
-from tests.evaluation.cycle.opinion.screen import Screen
+from tests.evaluation.cycle.opinion.reading import answer_late
 from tests.evaluation.cycle.single.typed import day, hold
 from tests.factories import make_assessment, make_plan
 
@@ -65,16 +65,15 @@ def clerk(people, signed_in):
 @pytest.mark.slow
 def test_it_is_reached_from_the_count_referred_and_taken_back(opinion, people, clerk, client):
     resign(people)
-    about, number, before = opinion.assessment, opinion.pk, Opinion.objects.values().get()
+    about, before = opinion.assessment, Opinion.objects.values().get()
     listing, page = reverse("list_opinions"), reverse("moderate_opinions", args=[about.code])
-    screen = Screen(clerk, about)
-    screen.press(f"refer:{number}", typed={f"note-{number}": BODY})
+    answer_late(clerk, opinion, "转交", BODY)
     assert BODY in client.post(reverse("look_up"), {"code": CODE}).text
     assert BODY in clerk.get(page).text
     assert BODY in clerk.get(f"{listing}?show=all").text
     assert not problems_put_off(people.insider).exists()
     assert summary(about) == [("照明问题", 1)]
-    assert "恢复为尚未处理" in screen.press(f"put_back:{number}").answer.text
+    answer_late(clerk, opinion)
     assert Opinion.objects.values().get() == before
     assert f"{listing}?show=put_off" in clerk.get("/rectification/overview/").text
     assert page in clerk.get(f"{listing}?show=put_off").text
@@ -90,16 +89,15 @@ def test_no_later_year_is_promised_for_a_deputy_who_has_left(people, clerk):
 
 @pytest.mark.slow
 def test_it_is_set_aside_and_taken_back(opinion, people, clerk, client):
-    about, number, before = opinion.assessment, opinion.pk, Opinion.objects.values().get()
-    screen = Screen(clerk, about)
-    screen.press(f"set_aside:{number}", typed={f"note-{number}": "邻里纠纷"})
+    about, before = opinion.assessment, Opinion.objects.values().get()
+    answer_late(clerk, opinion, "不采纳", "邻里纠纷")
     looked_up = client.post(reverse("look_up"), {"code": CODE}).text
     assert ("邻里纠纷" in looked_up, "转交" in looked_up) == (True, False)
     assert "邻里纠纷" in clerk.get(reverse("moderate_opinions", args=[about.code])).text
     assert not referrals(people.insider, all_years=True)
     assert not problems_put_off(people.insider).exists()
     assert summary(about) == [("照明问题", 1)]
-    screen.press(f"put_back:{number}")
+    answer_late(clerk, opinion)
     assert Opinion.objects.values().get() == before
 
 

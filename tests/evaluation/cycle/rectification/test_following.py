@@ -22,11 +22,10 @@ from evaluation.cycle.rectification.errors import Undecided
 from evaluation.cycle.rectification.models import Decision, Item
 from evaluation.cycle.rectification.papers.items import reasons_given
 from evaluation.cycle.rectification.problems.account import account_of
-from evaluation.cycle.result.actions import sort_remarks
 from evaluation.cycle.result.models import Result, VoterRemark
 from evaluation.cycle.result.papers.results import feedback_letter
 from tests.evaluation.cycle.rectification.five import CODES, LAMPS, ROAD, WATER, listed, raise_five, solved
-from tests.evaluation.cycle.result.raised.town import row_of
+from tests.evaluation.cycle.result.raised.town import row_of, withhold_comment
 from tests.factories import make_result
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
@@ -125,22 +124,22 @@ def test_the_draft_of_a_suggestion_follows_too(five, people):
     assert (draft.title, draft.situation) == ("道路积水", "道路积水")
 
 
-def test_a_ballot_comment_is_masked_worded_and_withheld_again(assessment, five, people):
-    by, result = people.insider, Result.objects.get()
+def test_a_ballot_comment_is_worded_and_withheld_again(assessment, five, people):
+    by = people.insider
     written = assessment.voter_remarks.create(text=SIGNED, state="quarantined")
     tab = Tab(sign_in(by), reverse("opinion_sheet", args=[assessment.plan.code]), "page_token")
-    assert ">他从不接电话</textarea>" in tab.response.text
-    sort_remarks(result=result, passed_on=[written.pk], problems=[], by=by)
+    row = row_of(written)
+    tab.enter(f"{row}-text", "他从不接电话").enter(f"{row}-nature", "一般").enter(f"{row}-passes", "on").press()
     assert "他从不接电话" in outside(assessment, people)
     assert "我是" not in outside(assessment, people)
-    tab, row = tab.reopened(), row_of(written)
+    tab = tab.reopened()
     tab.enter(f"{row}-text", "打13700002009总没人接").enter(f"{row}-nature", "问题")
-    assert tab.press().enter(f"{row}-looked", "on").press().status == 302
+    assert tab.press().status == 302
     written.refresh_from_db()
     assert (written.text, written.original) == ("打×××总没人接", SIGNED)
     assert [words for words in ("孙建平", "13700002009") if words in outside(assessment, people)] == []
     decide_problem(assessment=assessment, raised=written, problem=written.text, part_of=listed(five[ROAD], by), by=by)
-    sort_remarks(result=result, passed_on=[], problems=[], by=by)
+    withhold_comment(written, by)
     assert "没人接" not in outside(assessment, people)
     assert account_of(assessment).counts.merged == 0
 

@@ -23,6 +23,7 @@ from evaluation.cycle.rectification.signers import OFFICE
 from evaluation.cycle.rectification.todos import RULE
 from evaluation.outcomes.appraisal.presenters.term_change import TermChange
 from evaluation.outcomes.appraisal.presenters.term_years import years_of
+from tests.evaluation.cycle.opinion.reading import tick
 from tests.evaluation.cycle.result.raised.test_one_sheet import cell, posted
 from tests.evaluation.cycle.result.raised.town import Town
 from tests.evaluation.cycle.result.sheets import days_ago
@@ -42,8 +43,8 @@ def test_each_part_of_a_split_opinion_has_its_outcome_and_its_answer(people, sig
     town = Town(people, signed_in, channels=["visit", "web"])
     code = posted(town, "茶叶难卖，路不平，灯不亮", "problem").private_code
     town.sheet().enter(cell(town.raised()[0], "text"), "一是茶叶难卖；|二是路不平|三是灯不亮").press()
-    for raised in town.raised()[1:]:
-        town.sheet().enter(cell(raised, "nature"), "问题").press()
+    for raised in town.raised():
+        tick(town.sheet(), raised.origin).enter(cell(raised, "nature"), "问题").press()
     town.meets()
     tea, *others = Opinion.objects.order_by("pk")
     reason = {"problem": tea.text, "reason": "属市场行情", "shares_reason": True}
@@ -72,7 +73,7 @@ def test_work_that_was_only_entered_late_is_not_called_overdue(people, signed_in
 def dispute(people, signed_in):
     town = Town(people, signed_in, channels=["visit", "web"])
     code = posted(town, "路不平", "problem").private_code
-    town.sheet().enter("passes_all", "on").press()
+    tick(town.sheet(), Opinion.objects.get()).press()
     item = _planned(town.meets(), "路不平", Opinion.objects.get())
     hand_in_item(item=item, text="已修", by=recording(town.by, on=days_ago(3)))
     sign_off_item(item=item, by=recording(town.by, on=days_ago(2), owner=OFFICE))
@@ -128,7 +129,7 @@ def test_the_term_shows_a_dispute_until_it_is_answered_and_not_to_its_deputy(dis
 def test_a_carried_item_stands_once_with_all_its_steps(people, signed_in, client):
     town = Town(people, signed_in, channels=["visit", "web"])
     code = posted(town, "路不平", "problem").private_code
-    town.sheet().enter("passes_all", "on").press()
+    tick(town.sheet(), Opinion.objects.get()).press()
     _planned(town.meets(), "路不平", Opinion.objects.get())
     following = make_assessment(make_plan(people.town, year=town.plan.year + 1), people.deputy_mandate)
     (carried,) = carry_over_items(assessments=[following], by=people.insider)

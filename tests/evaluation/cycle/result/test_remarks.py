@@ -12,12 +12,12 @@ from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.result.actions import acknowledge_result, announce_results, sort_remarks
+from evaluation.cycle.result.actions import acknowledge_result, announce_results
 from evaluation.cycle.result.models import Result, VoterRemark
 from evaluation.cycle.result.papers.results import feedback_letter
 from evaluation.cycle.result.raised.gathering import problems_raised
 from tests.evaluation.cycle.meeting.hall import Hall
-from tests.evaluation.cycle.result.raised.town import row_of
+from tests.evaluation.cycle.result.raised.town import pass_comment_on, row_of
 from tests.golden.reading_back import lines_of
 from tests.tabs import Tab
 
@@ -51,7 +51,7 @@ def test_a_ballot_comment_reaches_page_and_letter_once_the_office_has_read_it(
     assert asked.exists()
     shown = signed_in(here.people.insider).get(reverse("opinion_sheet", args=[here.plan.code])).text
     assert "校园周边" in shown
-    sort_remarks(result=result, passed_on=[VoterRemark.objects.get().pk], problems=[], by=here.people.insider)
+    pass_comment_on(VoterRemark.objects.get(), here.people.insider)
     assert "希望继续关注校园周边交通安全" in letter(result)
     assert "希望继续关注校园周边交通安全" in deputy.get(page).text
     assert not asked.exists()
@@ -70,7 +70,7 @@ def test_a_remark_that_names_somebody_waits_for_the_office(
     tab = Tab(office, reverse("opinion_sheet", args=[here.plan.code]), "page_token")
     assert f"<mark>{somebody}</mark>" in tab.response.text
     walk, naming = (row_of(VoterRemark.objects.get(text__contains=words)) for words in ("多到村里走走", "路灯问题"))
-    tab.enter(f"{walk}-nature", "问题").enter(f"{walk}-outcome", "通过")
+    tab.enter(f"{walk}-nature", "问题").enter(f"{walk}-passes", "on")
     tab.enter(f"{naming}-outcome", "不转告").enter(f"{naming}-reason", "涉及他人")
     assert tab.press().status == 302
     assert problems_raised([result.assessment]) == {result.assessment_id: ["多到村里走走"]}
@@ -88,8 +88,7 @@ def test_a_problem_written_on_a_ballot_may_become_an_item(
     here = hall("county", ballot_remarks=True, stages=["rectification"])
     here.plan.schedule.create(stage="rectification", starts_on=date(2026, 12, 1), due_on=date(2026, 12, 31))
     result = told(here, "多到村里走走")
-    written = [VoterRemark.objects.get().pk]
-    sort_remarks(result=result, passed_on=written, problems=written, by=here.people.insider)
+    pass_comment_on(VoterRemark.objects.get(), here.people.insider, "problem")
     acknowledge_result(result=result, by=here.people.deputy)
     asked = Todo.objects.filter(kind="rectification.plan_items", subject_id=result.assessment_id)
     assert asked.exists()

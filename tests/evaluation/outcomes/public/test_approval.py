@@ -113,9 +113,3 @@ def test_an_upgrade_keeps_public_what_holds_no_words_of_a_voter(people) -> None:
 )
 def test_landlines_and_other_spellings_are_masked(text, public) -> None:
     assert privacy.masked(text) == public
-
-
-def test_names_and_addresses_are_marked() -> None:
-    text = "村民欧阳明反映，柳湾路18号3栋2单元502室的王大爷出行不便。路灯坏了七盏，第12号建议已办。"
-    spans = privacy.spans_of(text, (*privacy.NAMES, *privacy.ADDRESSES))
-    assert {text[start:end] for start, end in spans} == {"欧阳明", "王大爷", "18号3栋2单元502室"}

@@ -1,6 +1,6 @@
 import pytest
 
-from evaluation.base.core.free_text.similar import Likeness, groups, likeness
+from evaluation.base.core.free_text.similar import Likeness, likeness
 from evaluation.base.core.free_text.submissions import looks_like_spam
 
 
@@ -24,11 +24,6 @@ def test_the_likest_of_many_is_found_as_by_comparing_each() -> None:
     wanted = sorted(((likeness("修复河湾路灯", text), -number) for number, text in enumerate(texts)), reverse=True)
     assert Likeness(texts).likest("修复河湾路灯", 3) == [(like, -number) for like, number in wanted[:3]]
     assert Likeness(texts).likest("养老") == []
-
-
-def test_groups_keep_the_order_and_lose_nothing() -> None:
-    texts = {3: "路灯坏了没人修", 5: "希望多来村里", 8: "路灯坏了一直没人修", 9: "多来村里"}
-    assert groups(texts) == [[3, 8], [5, 9]]
 
 
 @pytest.mark.parametrize(

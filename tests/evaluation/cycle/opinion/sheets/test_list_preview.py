@@ -11,7 +11,6 @@ from evaluation.base.roster.forms.table_answers import answers_given
 from evaluation.base.roster.models import Deputy
 from evaluation.base.roster.presenters.table_import import ImportPage
 from evaluation.base.roster.wording import reason_of
-from evaluation.cycle.opinion.collation.decisions import Collation
 from evaluation.cycle.opinion.importers import OpinionsImporter
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import schedule_of
@@ -77,7 +76,7 @@ def imported(people, about, text):
     reading = importer.read(xlsx(rows(text)))
     assert not reading.errors
     importer.save(reading)
-    return Collation(about)
+    return [opinion.nature for opinion in about.opinions.all()]
 
 
 @pytest.mark.slow
@@ -85,16 +84,14 @@ def test_an_explicit_no_is_no_problem_and_an_empty_cell_says_nothing(people):
     about = make_assessment(make_plan(people.town), people.deputy_mandate)
     said = ["路灯不亮|是", "夜里摸黑|", "路灯可以再添几盏|否", "路灯新装的|否", "看病态度好|否", "机耕路修得好|"]
     lines = [f"{about.subject.name}|走访|2026-01-05|{words}" for words in said]
-    collation = imported(people, about, ";".join([f"{HEAD}|是否问题", *lines]))
-    natures = [entry.nature for entry in collation.entries.values()]
+    natures = imported(people, about, ";".join([f"{HEAD}|是否问题", *lines]))
     assert natures == ["problem", "undecided", "other", "other", "other", "undecided"]
-    assert [(group.title, len(group.entries)) for group in collation.groups] == [("关于路灯和夜间照明的意见", 2)]
 
 
 def test_what_stands_under_praise_is_praise(people):
     about = make_assessment(make_plan(people.town), people.deputy_mandate)
     table = f"代表|方式|日期|肯定意见|存在问题;{about.subject.name}|走访|2026-01-05|装了路灯|路灯不亮"
-    assert [entry.nature for entry in imported(people, about, table).singles] == ["praise", "problem"]
+    assert imported(people, about, table) == ["praise", "problem"]
 
 
 @pytest.mark.slow
@@ -105,7 +102,7 @@ def test_the_plain_name_means_the_only_one_in_the_plan_and_the_printed_name_is_a
     deputy.save()
     about = make_assessment(make_plan(people.town), people.deputy_mandate)
     lines = [f"{name}|走访|2026-01-05|{name}好" for name in (deputy.name, deputy.distinct_name)]
-    assert len(imported(people, about, ";".join([HEAD, *lines])).entries) == 2
+    assert len(imported(people, about, ";".join([HEAD, *lines]))) == 2
     importer = OpinionsImporter(people.insider, about.plan.code)
     reading = importer.read(xlsx(rows(f"{HEAD};别人|走访|2026-01-05|好")), {"cell:2:name": deputy.distinct_name})
     assert (reading.errors, reading.records[0].values["name"]) == ([], deputy.distinct_name)

@@ -57,15 +57,11 @@ def test_one_save_moves_corrects_and_strikes_out_after_the_closing(two, people, 
     assert logged.facts == {"fields": "assessment", "former": tang.subject.name, "day": "2026-11-14"}
 
 
-def test_a_name_in_corrected_words_is_settled_first(two, people, opens):
+def test_a_name_in_corrected_words_passes_only_on_a_ticked_row(two, people, opens):
     opinion = entered(two[0], "戏少", people.insider)
-    asked = opens().enter(f"rowopinion-{opinion.pk}-text", "王大爷说戏少").press()
-    assert (asked.status, summary(two[0])) == (422, [("戏少", 1)])
-    asked = asked.press()
-    assert (asked.status, summary(two[0])) == (422, [("戏少", 1)])
-    asked.enter(f"rowopinion-{opinion.pk}-looked", "on").press()
-    assert summary(two[0]) == [("有人说戏少", 1)]
-    actions.correct_opinion(opinion=opinion, text="李大妈说戏少", by=people.insider)
+    opens().enter(f"rowopinion-{opinion.pk}-text", "栾桂芳说戏少").press()
+    assert summary(two[0]) == [("栾桂芳说戏少", 1)]
+    actions.correct_opinion(opinion=opinion, text="周秀英说戏少", by=people.insider)
     assert summary(two[0]) == []
 
 

@@ -56,15 +56,10 @@ def test_one_of_no_stated_kind_waits_and_is_asked_about_next(about, filled):
     assert [opinion.text for opinion in waiting()] == ["多办讲座"]
 
 
-def test_marks_are_settled_on_the_sheet_and_only_for_the_words_that_were_shown(about, filled):
-    asked = filled((TANG, "王大爷说戏少", "问题"), (TANG, "他收了红包", "问题"), (TANG, "唐书记热心", "表扬")).press()
-    assert (asked.status, Opinion.objects.count(), asked["new0-wording"]) == (422, 0, ["有人说戏少"])
-    asked = asked.enter("new0-text", "李大妈说戏少").enter("new1-wording", "").press()
-    assert (asked.status, asked["new1-wording"]) == (422, [""])
-    asked.enter("new0-wording", "群众说戏少").press()
-    assert summary(about) == [("群众说戏少", 1), ("唐书记热心", 1)]
-    assert Opinion.objects.first().original == "李大妈说戏少"
-    assert [opinion.text for opinion in waiting()] == ["他收了红包"]
+def test_typed_rows_are_passed_on_unless_they_have_a_mark(about, filled):
+    filled((TANG, "栾桂芳说戏少", "问题"), (TANG, "他收了红包", "问题"), (TANG, "唐书记热心", "表扬")).press()
+    assert summary(about) == [("唐书记热心", 1)]
+    assert [opinion.text for opinion in waiting()] == ["栾桂芳说戏少", "他收了红包"]
 
 
 def test_a_row_that_is_stored_already_is_asked_about_once(filled):
@@ -134,8 +129,3 @@ def test_closing_all_from_the_list_takes_the_day_of_the_last_opinion_too(about, 
     sheet.press()
     sheet.client.post(reverse("close_collections"))
     assert {opinion_summary(one).made_on for one in about.plan.assessments.all()} == {date(2026, 11, 8)}
-
-
-def test_a_speaker_whose_name_is_taken_out_becomes_somebody(filled):
-    asked = filled((TANG, "货车噪音大，张大伯说夜里睡不着", "问题")).press()
-    assert asked["new0-wording"] == ["货车噪音大，有人说夜里睡不着"]

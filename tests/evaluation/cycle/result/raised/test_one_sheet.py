@@ -38,6 +38,14 @@ def cell(raised, column):
     return f"row{raised.key}-{column}"
 
 
+def read(tab, *entries):
+    """Tick their rows. What was said in the hall has no tick."""
+    for raised in entries:
+        if raised.source not in {"comment", "question"}:
+            tab.enter(cell(raised, "passes"), "on")
+    return tab
+
+
 def test_one_save_takes_all_three_ways_and_the_minutes_have_the_remark(town):
     here = town().meets()
     tab = here.sheet(
@@ -64,9 +72,9 @@ def test_each_is_split_moved_held_back_and_brought_back(town, source):
     here.sheet((TANG, "很热心，但是路坏了不修", "表扬", WAYS[source])).press()
     (whole,) = here.raised()
     split = here.sheet().enter(cell(whole, "text"), "很热心|路坏了不修").press()
-    assert split.response["Location"] == split.address
-    part = next(raised for raised in here.raised() if raised.state == "waiting")
-    here.sheet().enter(cell(part, "about"), OTHER).enter(cell(part, "nature"), "问题").press()
+    assert (split.response["Location"] == split.address) == (source != "comment")
+    part = next(raised for raised in here.raised() if raised.origin.text == "路坏了不修")
+    read(here.sheet(), part).enter(cell(part, "about"), OTHER).enter(cell(part, "nature"), "问题").press()
     assert here.states() == [(source, "praise", "passed_on", "很热心")]
     assert here.states(here.other) == [(source, "problem", "passed_on", "路坏了不修")]
 
@@ -77,23 +85,31 @@ def test_each_is_split_moved_held_back_and_brought_back(town, source):
     assert [(raised.state, raised.reason, raised.wording) for raised in here.raised(here.other)] == [
         ("referred", "交通局", "")
     ]
-    here.sheet().enter(cell(moved, "outcome"), "通过").press()
+    read(here.sheet(), moved).enter(cell(moved, "outcome"), "").press()
     assert here.states(here.other) == [(source, "problem", "passed_on", "路坏了不修")]
 
 
-@pytest.mark.parametrize("source", WAYS)
-def test_a_masked_text_waits_until_it_is_changed_or_said_to_stand(town, source):
+@pytest.mark.parametrize("source", ["visit", "ballot"])
+def test_a_typed_row_with_a_mark_waits_for_its_tick(town, source):
     here = town().meets()
-    asked = here.sheet((TANG, "路灯不亮，电话13900000000", "问题", WAYS[source])).press()
-    assert (asked.status, here.raised()) == (422, [])
-    asked.press()
+    saved = here.sheet((TANG, "路灯不亮，电话13900000000", "问题", WAYS[source])).press()
     (held,) = here.raised()
-    assert held.state == "waiting"
-    assert here.sheet().enter("passes_all", "on").press().status == 422
-    here.sheet().enter(cell(held, "wording"), "村道路灯不亮").press()
-    assert here.states() == [(source, "problem", "passed_on", "村道路灯不亮")]
+    assert (saved.response["Location"], held.state) == (saved.address, "waiting")
+    read(here.sheet(), held).press()
+    assert here.states() == [(source, "problem", "passed_on", "路灯不亮，电话×××")]
     assert "13900000000" in here.sheet().text
     assert "1390" not in here.letter()
+
+
+def test_what_was_said_in_the_hall_needs_no_approval_and_a_question_no_kind(town):
+    here = town().meets()
+    tab = here.sheet((TANG, "栾桂芳家没水，电话13900000000", "问题"), (TANG, "何时修路", "", "提问"), source="comment")
+    assert tab.press().status == 302
+    assert here.states() == [
+        ("comment", "problem", "passed_on", "栾桂芳家没水，电话×××"),
+        ("question", "other", "passed_on", "何时修路"),
+    ]
+    assert "请选择性质" in here.sheet((TANG, "灌渠没人管"), source="comment").press().text
 
 
 def test_what_waits_is_passed_on_only_when_the_office_says_that_it_has_read_it(town):
@@ -103,7 +119,7 @@ def test_what_waits_is_passed_on_only_when_the_office_says_that_it_has_read_it(t
     assert [raised.state for raised in here.raised()] == ["waiting", "passed_on"]
     opened = here.sheet()
     posted(here, "常停水", "problem")
-    opened.enter("passes_all", "on").press()
+    read(opened, here.raised()[0]).press()
     assert [raised.state for raised in here.raised()] == ["passed_on", "passed_on", "waiting"]
 
 
@@ -111,7 +127,7 @@ def test_the_code_of_a_split_opinion_follows_its_problem(town):
     here = town()
     code = posted(here, "很热心，但是路坏了不修", "praise").private_code
     here.sheet().enter(cell(here.raised()[0], "text"), "很热心｜路坏了不修").press()
-    here.sheet().enter(cell(here.raised()[1], "nature"), "问题").press()
+    read(here.sheet(), here.raised()[1]).enter(cell(here.raised()[1], "nature"), "问题").press()
     assert (actions.look_up(code).text, actions.look_up(code).own_words) == ("路坏了不修", "很热心，但是路坏了不修")
 
 
@@ -152,7 +168,7 @@ def test_a_reviewer_reads_raw_words_only_where_the_plan_names_him(town, people, 
     raw = posted(here, "别说是我讲的", "problem").opinion
     comment = VoterRemark.objects.create(assessment=here.tang, text="别说是我写的", state="unread")
     client, code = here.signed_in(leader), here.tang.code
-    pages = [reverse(name, args=[code]) for name in ("moderate_opinions", "collate_opinions", "result")]
+    pages = [reverse(name, args=[code]) for name in ("moderate_opinions", "result")]
     pages += [reverse("list_opinions"), reverse("opinion_sheet", args=[here.plan.code])]
     read = "".join(client.get(page).text for page in pages)
     assert ("我讲的" in read, "我写的" in read) == (is_named_reader, is_named_reader)
@@ -174,7 +190,7 @@ def test_a_reviewer_who_is_evaluated_is_no_reader_whatever_the_plan_says(town, p
     assert "我讲的" not in here.sheet(by=people.colleague).text
 
 
-@pytest.mark.parametrize("source", WAYS)
+@pytest.mark.parametrize("source", ["visit", "ballot"])
 def test_a_new_row_is_split_as_the_empty_sheet_says(town, source):
     here = town().meets()
     tab = here.sheet((TANG, "很热心|路坏了不修", "表扬", WAYS[source]))
@@ -182,7 +198,7 @@ def test_a_new_row_is_split_as_the_empty_sheet_says(town, source):
     assert tab.press().response["Location"] == tab.address
     assert here.states() == [(source, "undecided", "waiting", "")] * 2
     first, second = here.raised()
-    here.sheet().enter(cell(first, "nature"), "表扬").enter(cell(second, "nature"), "问题").press()
+    read(here.sheet(), first, second).enter(cell(first, "nature"), "表扬").enter(cell(second, "nature"), "问题").press()
     assert here.states() == [(source, "praise", "passed_on", "很热心"), (source, "problem", "passed_on", "路坏了不修")]
 
 
@@ -196,17 +212,15 @@ def test_the_parts_of_an_opinion_were_received_on_its_day_and_all_that_waits_is_
     assert any("还有3条意见待审核" in str(line) for line in get_messages(saved.response.wsgi_request))
 
 
-@pytest.mark.parametrize("source", WAYS)
-def test_a_blank_kind_waits_in_any_source_until_the_office_names_it(town, source):
+@pytest.mark.parametrize("source", ["visit", "ballot"])
+def test_a_blank_kind_waits_until_the_office_names_it(town, source):
     here = town().meets()
     saved = here.sheet((TANG, "灌渠没人管"), (TANG, "多关注校车", "一般"), source=source).press()
     assert saved.response["Location"] == saved.address
     assert any("还有1条意见待审核" in str(line) for line in get_messages(saved.response.wsgi_request))
     (blank,) = [raised for raised in here.raised() if raised.state == "waiting"]
     assert (blank.nature, account_of(here.tang).undecided) == (Nature.UNDECIDED, [])
-    tab = here.sheet()
-    assert not tab.controls("passes_all")
-    tab.enter(cell(blank, "nature"), "问题").press()
+    read(here.sheet(), blank).enter(cell(blank, "nature"), "问题").press()
     assert [candidate.problem for candidate in account_of(here.tang).undecided] == ["灌渠没人管"]
 
 
@@ -222,21 +236,9 @@ def test_each_link_of_the_telling_sheet_presets_the_source_that_it_names(town, l
 @pytest.mark.parametrize("said", ["增加夜间门诊 方阿姨13900000000", "我家住东山村三组1390号，增加夜间门诊"])
 def test_the_minutes_print_no_telephone_number_or_address_of_a_remark(town, said):
     here = town().meets()
-    asked = here.sheet((TANG, said, "问题"), source="comment").press()
-    asked.enter("new0-wording", "增加夜间门诊").press()
+    here.sheet((TANG, said, "问题"), source="comment").press()
     minutes = meeting_record(Meeting.objects.get()).what_was_said
-    assert ("增加夜间门诊" in minutes, "1390" in minutes, "方阿姨" in minutes) == (True, False, False)
-
-
-def test_having_read_all_passes_on_only_what_has_a_kind(town):
-    here = town()
-    posted(here, "降压药老缺货")
-    posted(here, "工作扎实，很满意", "praise")
-    here.sheet().enter("passes_all", "on").press()
-    assert [(raised.nature, raised.state) for raised in here.raised()] == [
-        ("undecided", "waiting"),
-        ("praise", "passed_on"),
-    ]
+    assert ("增加夜间门诊" in minutes, "1390" in minutes) == (True, False)
 
 
 @pytest.mark.parametrize(("ended", "day", "is_told"), [(30, "", True), (0, "", False), (30, "own", False)])
@@ -252,13 +254,13 @@ def test_the_sheet_of_measures_says_that_opinions_still_wait(town):
     here = town().meets()
     browser, address = here.signed_in(here.by), reverse("measures_sheet", args=[here.plan.code])
     assert "未列入本表" not in browser.get(address).text
-    here.sheet((TANG, "灌渠没人管"), source="comment").press()
+    here.sheet((TANG, "灌渠没人管"), source="ballot").press()
     assert "还有1条意见待审核，未列入本表" in browser.get(address).text
 
 
 def test_the_minutes_keep_a_split_remark_as_one_speech(town):
     here = town().meets()
-    tab = here.sheet((TANG, "义诊做得好|很少走访"), (TANG, "多关注校车", "一般"), source="comment")
+    tab = here.sheet((TANG, "义诊做得好|很少走访", "一般"), (TANG, "多关注校车", "一般"), source="comment")
     tab.enter("new0-speaker", "石磊").enter("new0-answer", "每月走访").press()
     spoken = [(row.text, row.answer) for row in meeting_record(Meeting.objects.get()).spoken]
     assert spoken == [("义诊做得好；很少走访", "每月走访"), ("多关注校车", "")]
@@ -283,20 +285,6 @@ def test_a_split_keeps_every_word(town, part):
     here = town()
     here.sheet((TANG, f"对学生很负责|{part}", "表扬"), source="visit").press()
     assert [raised.origin.text for raised in here.raised()] == ["对学生很负责", part]
-
-
-def test_a_save_without_any_tick_points_to_the_tick(town):
-    here = town()
-    posted(here, "路灯不亮", "problem")
-    assert "请勾选表格下方的“待审核的意见我都已读过”" in here.sheet().press().text
-
-
-def test_a_comment_is_released_by_its_own_tick(town):
-    here = town().meets()
-    VoterRemark.objects.create(assessment=here.tang, text="路不平，电话13900000000")
-    here.sheet().enter(cell(here.raised()[0], "looked"), "on").press()
-    here.sheet().enter(cell(here.raised()[0], "nature"), "问题").press()
-    assert here.states() == [("ballot", "problem", "passed_on", "路不平")]
 
 
 def test_closing_the_collection_says_what_was_not_passed_on(town):

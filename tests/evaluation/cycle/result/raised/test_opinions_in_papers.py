@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-from django.urls import reverse
 
 from documents.papers import render
 from evaluation.base.roster.models import Mandate
@@ -24,7 +23,6 @@ from tests.evaluation.cycle.result.raised.town import MET, TANG, Town
 from tests.evaluation.cycle.result.sheets import days_ago
 from tests.factories import make_assessment, make_plan
 from tests.golden.reading_back import lines_of
-from tests.people import sign_in
 
 pytestmark = pytest.mark.pages
 
@@ -113,19 +111,13 @@ def test_a_comment_on_a_ballot_is_not_said_to_have_been_spoken(town):
         assert ("测评票上写有意见1条。" in paper, "到会人员提出" in paper) == (True, False)
 
 
-def test_a_number_of_opinions_says_how_many_still_wait_to_be_read(town):
-    first, second = (opinion(town, said, about=town.tang) for said in ("路灯不亮", "常停水"))
+def test_opinions_that_wait_are_counted_in_every_paper_and_quoted_in_none(town):
+    first, _second = (opinion(town, said, about=town.tang) for said in ("路灯不亮", "常停水"))
     town.meets()
-    brief = reverse("write_paper", args=[town.plan.code, f"news_brief-{town.plan.meetings.get().code}"])
-
-    def told():
-        return text_of(opinion_summary(town.tang)), sign_in(town.people.insider).get(brief).text
-
-    assert not any("条意见尚待审核" in said or "条意见待审核" in said for said in told())
-    Opinion.objects.filter(pk=first.pk).update(state="quarantined")
-    summary, page = told()
-    assert ("另有1条意见尚待审核，未计入" in summary, "还有1条意见待审核" in page) == (True, True)
-    assert "待审核" not in text_of(news_brief(town.plan.meetings.get())) + text_of(presidium_report(town.plan))
-    Opinion.objects.filter(pk=second.pk).update(state="unread")
-    summary = told()[0]
-    assert ("另有2条意见尚待审核" in summary, "未收到" in summary) == (True, False)
+    Opinion.objects.filter(pk=first.pk).update(state="unread")
+    papers = opinion_summary(town.tang), news_brief(town.plan.meetings.get()), presidium_report(town.plan)
+    summary, brief, report = map(text_of, papers)
+    assert (papers[0].total, papers[1].opinions, papers[2].opinions) == (2, 2, 2)
+    assert "意见总数中有1件尚待审核" in summary
+    assert "路灯" not in summary + brief + report
+    assert ("待审核" in brief + report, "其他意见1条" in report) == (False, False)

@@ -3,9 +3,11 @@
 from django.urls import reverse
 
 from documents.papers import render
+from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.papers.results import feedback_letter
-from evaluation.cycle.result.raised.gathering import everything_raised
+from evaluation.cycle.result.raised.gathering import RaisedState, everything_raised
+from evaluation.cycle.result.raised.settling import Settlement, settle
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from tests.evaluation.cycle.result.sheets import days_ago, signed_sheet
 from tests.factories import make_assessment, make_plan
@@ -59,3 +61,13 @@ def row_of(comment):
     """Return the prefix of a ballot comment's cells on the sheet."""
     listed = everything_raised([comment.assessment_id])[comment.assessment_id]
     return next(f"row{raised.key}" for raised in listed if raised.origin == comment)
+
+
+def pass_comment_on(comment, by, nature=Nature.OTHER):
+    settlement = Settlement(RaisedState.PASSED_ON, nature)
+    settle(assessment=comment.assessment, origin=comment, settlement=settlement, by=by)
+
+
+def withhold_comment(comment, by):
+    settlement = Settlement(RaisedState.SET_ASIDE, reason="不宜转告")
+    settle(assessment=comment.assessment, origin=comment, settlement=settlement, by=by)

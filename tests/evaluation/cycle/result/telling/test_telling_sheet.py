@@ -122,7 +122,7 @@ def test_a_letter_with_many_single_opinions_leads_to_their_grouping(plan, people
     for about in [many] * 10 + [few]:
         Opinion.objects.create(assessment=about, text="修桥点赞", channel="web", heard_on=days_ago(1), state="kept")
     page = signed_in(people.insider).get(reverse("telling_sheet", args=[plan.code])).text
-    assert [reverse("collate_opinions", args=[about.code]) in page for about in (many, few)] == [True, False]
+    assert [f"?about={about.code}&amp;topics=all" in page for about in (many, few)] == [True, False]
 
 
 def test_sealing_does_not_miss_a_letter_that_was_handed_over(plan, people, signed_in):

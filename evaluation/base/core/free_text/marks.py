@@ -1,0 +1,88 @@
+"""Marks the passages of a text that may tell who a person is. Pure.
+
+A mark is a guess, and some names get none. Where somebody reads the text, a mark only highlights.
+Where the text leaves unread, marked passages are masked.
+"""
+
+import re
+from collections.abc import Collection, Iterable, Iterator
+from itertools import pairwise
+from typing import Literal, NamedTuple
+
+from evaluation.base.core.free_text.personal_details import MASK, NUMBERS, Span, pieces, places_of, spans_of
+
+Kind = Literal["number", "name", "address", "health", "description"]
+
+_REST_OF_CLAUSE = r"[^，。；！？,;!?\n]+"
+_I_AM = re.compile(rf"(?:[我俺]|本人)就?[是叫姓]{_REST_OF_CLAUSE}")
+_I_LIVE = re.compile(rf"(?:(?:[我俺]们?家?|本人|家)就?住(?!院)|[我俺]们?家就?在){_REST_OF_CLAUSE}")
+_BUILDING = "[0-9一二三四五六七八九十]{1,5}(?:号楼|号院|栋|幢|单元)"
+# It names one household, as 3栋502 and 建设路18号 do. A whole building is nobody's address.
+_DOOR = re.compile(
+    rf"(?:{_BUILDING}){{1,3}}-?(?:\d{{1,2}}-)?\d{{3,4}}(?![\d年元米户人个名])[室号房]?"
+    r"|\d{3,4}室"
+    r"|(?<=[路街巷道村弄同组队])\d{1,5}号(?![楼院])"
+)
+_ILLNESS = re.compile(
+    r"(?<![隐水忧祸疾])患有?(?![者病])[\u4e00-\u9fff]{1,6}?[症病癌炎瘤]|(?:[肺肝胃肠血]|乳腺|食[道管]|宫颈)癌|癌症|肿瘤|"
+    r"(?:尿毒|抑郁|自闭|孤独|精神分裂)症?|(?:白血|糖尿|心脏|精神|艾滋|尘肺)病|乙肝|肺?结核|癫痫|痴呆|中风|脑[梗瘫]|"
+    r"[偏截]瘫|瘫痪在床|失明|聋哑|[一二三四]级残疾"
+)
+# It may be a telephone, a bank card or a licence plate, but may as well be a sum or a file number.
+_OTHER_NUMBER = re.compile(r"(?<![\d.])\d{7,}(?![\d.元万亿米吨亩人平])|[\u4e00-\u9fff][A-Z][·\s]?[A-Z0-9]{5,6}")
+_RULES: dict[Kind, tuple[re.Pattern[str], ...]] = {
+    "number": (*NUMBERS, _OTHER_NUMBER),
+    "description": (_I_AM,),
+    "address": (_I_LIVE, _DOOR),
+    "health": (_ILLNESS,),
+}
+_PERSON = "nr"  # how each of the tagger's tags for the name of a person begins
+
+
+class Mark(NamedTuple):
+    """A passage that may tell who a person is."""
+
+    start: int
+    end: int
+    kind: Kind
+
+
+def marks_in(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) -> list[Mark]:
+    """Return the marks of the text, in their order. They may overlap.
+
+    names  people on the office's lists, who are marked wherever they stand
+    spare  names that give nothing away, such as that of the deputy whom the text is about
+    """
+    people = [*_tagged_names(text, spare), *places_of(text, (name for name in names if name not in spare))]
+    marks = {Mark(*span, "name") for span in people}
+    marks |= {Mark(*span, kind) for kind, patterns in _RULES.items() for span in spans_of(text, patterns)}
+    return sorted(marks)
+
+
+def _tagged_names(text: str, spare: Collection[str]) -> Iterator[Span]:
+    """Yield the words that the tagger takes for names, unless they are a spared name or a part of one.
+
+    A surname that stands alone takes the next word along: many given names are ordinary words too.
+    """
+    import rjieba  # noqa: PLC0415 - its dictionary takes 40 MB, and most processes never need it
+
+    rest = text
+    for name in filter(None, spare):
+        rest = rest.replace(name, " " * len(name))  # or the tagger joins it to the next word
+    start = 0
+    for (word, tag), (following, _tag) in pairwise([*rjieba.tag(rest), ("", "")]):
+        if tag.startswith(_PERSON) and not any(word in name for name in spare):
+            given_name = following if len(word) == 1 and following.isalpha() else ""
+            yield start, start + len(word) + len(given_name)
+        start += len(word)
+
+
+def without_marks(text: str, marks: Iterable[Mark]) -> str:
+    """Replace the marked passages with ×××."""
+    spans = [(mark.start, mark.end) for mark in marks]
+    return "".join(MASK if is_inside else run for run, is_inside in pieces(text, spans)) if spans else text
+
+
+def without_details(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) -> str:
+    """Replace all that `marks_in` marks with ×××."""
+    return without_marks(text, marks_in(text, names, spare))

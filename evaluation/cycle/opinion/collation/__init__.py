@@ -1,1 +1,0 @@
-"""The screen on which the office reads, groups and releases opinions."""

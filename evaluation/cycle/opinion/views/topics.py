@@ -1,0 +1,46 @@
+"""The office's own additions to the list of topics."""
+
+from functools import partial
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from documents.forms.answering import posted
+from evaluation.base.core.views import answer, only_who_may
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.forms import OwnTopicForm
+from evaluation.cycle.opinion.models import OwnTopic
+from evaluation.cycle.opinion.queries import topics_of_office
+from evaluation.cycle.opinion.topics.proposing import topic_list
+from evaluation.cycle.opinion.transitions import ADD_WORDS
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(ADD_WORDS)
+def opinion_topics(request: MemberRequest) -> HttpResponse:
+    """`?title=` fills the form with the office's words for that topic, to be changed."""
+    congress, title = request.membership.congress, request.GET.get("title", "")
+    own = list(OwnTopic.objects.filter(congress=congress))
+    changed = next((topic for topic in own if topic.title == title), None)
+    return answer(
+        request,
+        partial(actions.add_topic_words, congress=congress, replaces=changed.title if changed else ""),
+        OwnTopicForm(posted(request), initial={"title": title, "words": changed.words if changed else ""}),
+        template="opinion/topics.html",
+        facts={"own": own, "usual": topic_list().topics, "all": topics_of_office(congress.pk).topics},
+        message=_("Saved."),
+        then=redirect("opinion_topics"),
+    )
+
+
+@require_POST
+@only_who_may(ADD_WORDS)
+def remove_topic_words(request: MemberRequest) -> HttpResponse:
+    by = request.membership
+    actions.remove_topic_words(congress=by.congress, title=request.POST.get("title", "").replace("\0", ""), by=by)
+    messages.success(request, _("The words were removed. Groups that were saved stay as they are."))
+    return redirect("opinion_topics")

@@ -1,7 +1,7 @@
 """Facts of the papers of the count: 计票统计表, 零票证明, 测评结果报告单."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Annotated, Any
 
 from documents.facts.base import DeputyRow
@@ -168,6 +168,10 @@ class ResultSheet(OfCount):
     by_criterion: CriteriaVotes = NO_CRITERIA
     moved: Moved = 0
     reprints: Reprints = ""
+
+    def without_progress(self) -> "ResultSheet":
+        """Return the sheet as it is signed, which is before the results are made known."""
+        return replace(self, read_out=False, announcement="")
 
     @property
     def grade_heading(self) -> Annotated[tuple[str, ...], P("等次栏", "grade column heading, if any")]:

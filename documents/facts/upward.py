@@ -482,6 +482,14 @@ class ResultBulletin(OfYear):
     def joined_note(self) -> Annotated[str, P("并入会议情况", "single meetings that count in the year; may be empty")]:
         return upward.joined_said(self.joined, self.deputy_count + self.unpublished - self.unnamed)
 
+    def without_progress(self) -> "ResultBulletin":
+        """Return it without the number of results that wait: later meetings add to that."""
+        return replace(self, unpublished=0)
+
+    def as_unsent(self) -> "ResultBulletin":
+        """Return it whole: until it goes out, it speaks of the present."""
+        return self
+
     def sections(self) -> tuple[Section, ...]:
         return (Section("demands", "有关要求"),)
 

@@ -68,6 +68,7 @@ AFTERWARDS = {
     "issue_letter": "the report upward of a sealed year is a letter",
     "withdraw_letter": "the report upward of a sealed year is a letter",
     "accept_outdated": "a paper that was sent may prove outdated after sealing; the bundle stays",
+    "correct_copy": "or it is corrected, beside the bundle",
     "take_back_acceptance": "so that decision may be taken back",
     "file_supplement": "a supplement stands beside what was sealed",
     "final_version": "after sealing an upload is a supplement",

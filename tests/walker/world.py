@@ -149,6 +149,10 @@ class World(Cycle):
         return self._make_copy(is_sent=True, outdated_digest="0", accepted_digest="0")
 
     @cached_property
+    def outdated_final_copy(self) -> KeptCopy:
+        return self._make_copy(is_sent=True, final_step="0", outdated_digest="0")
+
+    @cached_property
     def ticked_by_mistake(self) -> Assessment:
         later = factories.make_plan(self.people.town, year=next(self.cast.years))
         factories.make_assessment(later, self.people.other_mandate)

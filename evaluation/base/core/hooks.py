@@ -39,6 +39,9 @@ FINAL_FILE: Registry[Callable[[Congress, str], tuple[str, bytes] | None]] = Regi
 # The name and bytes of the letter with this key, if it was issued.
 ISSUED_FILE: Registry[Callable[[Congress, str], tuple[str, bytes] | None]] = Registry()
 
+# The name and bytes of the paper with this key as it was kept, if its subject is final. It counts as downloaded.
+KEPT_FILE: Registry[Callable[[Congress, str], tuple[str, bytes] | None]] = Registry()
+
 # A paper as a Word file in the office's own wording.
 RENDER_FOR_OFFICE: Registry[Callable[[Congress, Paper], bytes]] = Registry()
 

@@ -11,7 +11,7 @@ from documents.downloads import WORD, download
 from documents.facts import KINDS, Paper, kind_of
 from documents.finals import media_type
 from documents.papers import file_name, render
-from evaluation.base.core.hooks import FINAL_FILE, ISSUED_FILE, RENDER_FOR_OFFICE
+from evaluation.base.core.hooks import FINAL_FILE, ISSUED_FILE, KEPT_FILE, RENDER_FOR_OFFICE
 
 if TYPE_CHECKING:
     from evaluation.base.roster.models import Congress
@@ -42,7 +42,7 @@ def send_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
 def send_office_paper(
     request: HttpRequest, congress: "Congress", paper: Paper, reference: object, prefix: str = "", *, key: str = ""
 ) -> HttpResponse:
-    """The same for one of `OFFICE_PAPERS`: its final version, or as it was issued.
+    """The same for one of `OFFICE_PAPERS`: its final version, or as it was issued or made final.
 
     `prefix` comes before the usual file name. `key` is that of a letter.
     """
@@ -52,4 +52,6 @@ def send_office_paper(
         return download(data, name, media_type(name))
     if KINDS[kind_of(paper)].letter and (issued := ISSUED_FILE.answer(congress, key)):
         return send_word(issued[1], issued[0], pdf=pdf)
+    if kept := KEPT_FILE.answer(congress, key):
+        return send_word(kept[1], prefix + kept[0], pdf=pdf)
     return send_word(RENDER_FOR_OFFICE.answer(congress, paper), prefix + file_name(paper), pdf=pdf)

@@ -4,7 +4,7 @@ from django.apps import AppConfig
 from django.db.models.signals import post_migrate, pre_delete
 from django.utils.module_loading import autodiscover_modules
 
-from evaluation.base.core.hooks import FINAL_FILE, ISSUED_FILE, RENDER_FOR_OFFICE
+from evaluation.base.core.hooks import FINAL_FILE, ISSUED_FILE, KEPT_FILE, RENDER_FOR_OFFICE
 from evaluation.base.core.signals import event_logged
 from evaluation.cycle.meeting.hooks import TO_PRINT_AGAIN
 from evaluation.cycle.meeting.signals import about_to_begin, held_on_another_day
@@ -23,6 +23,7 @@ class ArchiveConfig(AppConfig):
         from evaluation.cycle.archive.comparing.outdated import to_print_again  # noqa: PLC0415
         from evaluation.cycle.archive.letters.outgoing import final_file, issued_file  # noqa: PLC0415
         from evaluation.cycle.archive.receivers.changes import keep_place, note_change, note_deleted_item  # noqa: PLC0415
+        from evaluation.cycle.archive.receivers.final_steps import keep_after_action, kept_file  # noqa: PLC0415
         from evaluation.cycle.archive.receivers.given_out import downloaded_titles, has_left_office  # noqa: PLC0415
         from evaluation.cycle.archive.receivers.paper_ballot import final_ballot, paper_ballot  # noqa: PLC0415
         from evaluation.cycle.archive.receivers.stale_drafts import ask_for_comparison  # noqa: PLC0415
@@ -33,6 +34,7 @@ class ArchiveConfig(AppConfig):
         FINAL_BALLOT.register(final_ballot)
         FINAL_FILE.register(final_file)
         ISSUED_FILE.register(issued_file)
+        KEPT_FILE.register(kept_file)
         RENDER_FOR_OFFICE.register(render_own)
         TO_PRINT_AGAIN.register(to_print_again)
         autodiscover_modules("catalogue")
@@ -47,4 +49,5 @@ class ArchiveConfig(AppConfig):
         event_logged.connect(note_change)
         post_migrate.connect(after_upgrade, sender=self)
         event_logged.connect(ask_for_supplement)
+        event_logged.connect(keep_after_action)
         event_logged.connect(ask_for_comparison)

@@ -10,6 +10,7 @@ from django.db.models import QuerySet
 
 from documents.facts import IssuingNotice, Paper
 from documents.speaking import speaking_of
+from documents.statements.count import day_words
 from evaluation.cycle.archive.filing.dating import as_delivered
 from evaluation.cycle.archive.filing.sections import with_typed_sections
 from evaluation.cycle.archive.filing.use import DELIVERED
@@ -35,8 +36,14 @@ from evaluation.cycle.plan.states import Participation, PlanState, Stage
 
 @plan_papers.register(order=40)
 def bulletin(plan: Plan) -> Iterator[Entry]:
-    if published_results(plan).exists():
+    """Each publication has its own. Results that were announced in the hall share one."""
+    publications = list(plan.publications.all())
+    if not publications and published_results(plan).exists():
         yield Entry("bulletin", "result_bulletin", "", partial(result_bulletin, plan))
+    for publication in publications:
+        if published_results(plan, publication).exists():
+            about = day_words(publication.day) if len(publications) > 1 else ""
+            yield Entry(publication.bulletin_key, "result_bulletin", about, partial(result_bulletin, plan, publication))
 
 
 @meeting_papers.register(order=15)

@@ -72,6 +72,16 @@ Holder = Plan | Congress  # of a kept copy
 OF_A_FINAL = models.Q(is_sent=False, paper__final__isnull=False)  # copies that stand for a final version
 
 
+def congress_of(holder: Holder) -> Congress:
+    """Return the congress whose copies these are."""
+    return holder.congress if isinstance(holder, Plan) else holder
+
+
+def plan_of_holder(holder: Holder) -> Plan | None:
+    """Return the plan, or None for the papers that belong to no plan."""
+    return holder if isinstance(holder, Plan) else None
+
+
 class KeptCopy(models.Model):
     """A paper as it was printed, signed as a final version, sent, or made final (留存件). Never slips or key cards.
 

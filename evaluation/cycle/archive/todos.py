@@ -12,14 +12,14 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.archive.comparing.outdated import watched
 from evaluation.cycle.archive.models import Bundle, KeptCopy
 from evaluation.cycle.archive.queries import OF_FIGURES, SEALED
-from evaluation.cycle.archive.transitions import ACCEPT_OUTDATED, CORRECT, CORRECT_REPORT, ISSUE
+from evaluation.cycle.archive.transitions import ACCEPT_OUTDATED, CORRECT, CORRECT_COPY, CORRECT_REPORT, ISSUE
 from evaluation.cycle.plan.models import Plan
 
 CORRECT_SENT = Kind(
     "archive.correct_sent",
     _("Correct a document that was sent, or keep it"),
     "kept_copy",
-    (ISSUE.name, CORRECT_REPORT.name, ACCEPT_OUTDATED.name),
+    (ISSUE.name, CORRECT_REPORT.name, CORRECT_COPY.name, ACCEPT_OUTDATED.name),
 )
 SEAL_CORRECTION = Kind(
     "archive.seal_correction", _("Seal a correction: results have changed"), "archive", (CORRECT.name,)
@@ -33,12 +33,18 @@ def corrections_of(plan: Plan) -> Q:
 
 
 def _read(rows: QuerySet[KeptCopy]) -> QuerySet[KeptCopy]:
-    return (rows & watched()).filter(is_sent=True).exclude(outdated_digest="").select_related("plan").defer("lines")
+    return (
+        (rows & watched())
+        .filter(is_sent=True, plan__isnull=False)
+        .exclude(outdated_digest="")
+        .select_related("plan")
+        .defer("lines")
+    )
 
 
 def _rule(copies: Sequence[KeptCopy]) -> Iterator[Todo]:
     for copy in copies:
-        if not copy.is_accepted:
+        if copy.plan and not copy.is_accepted:
             yield CORRECT_SENT.ask(Who(Role.ORGANISER), copy, congress_id=copy.plan.congress_id)
 
 

@@ -155,7 +155,8 @@ def office_of_copy(by: Membership) -> Q:
 of_copy = partial(
     CopyTransition, rows=lambda: KeptCopy.objects.select_related("plan__congress", "congress"), who=office_of_copy
 )
-SENT = Condition(Q(is_sent=True, is_replaced=False, plan__state__in=OUT), NotOutdated)
+SENT = Condition(Q(is_sent=True, is_replaced=False) & (Q(plan=None) | Q(plan__state__in=OUT)), NotOutdated)
+CORRECT_COPY = of_copy("archive.correct_copy", needs=[SENT, Condition(~Q(final_step=""), NotOutdated)], back=REPEAT)
 ACCEPT_OUTDATED = of_copy(
     "archive.accept_outdated",
     needs=[Condition(SENT.holds | Q(pk__in=perhaps_unused().values("pk")), NotOutdated)],

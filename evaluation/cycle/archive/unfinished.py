@@ -12,7 +12,6 @@ from django.utils.formats import date_format
 from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
-from documents.facts import KINDS
 from evaluation.base.core.todos import title_of, todos_in, wanted
 from evaluation.base.core.wording import join_words, labelled
 from evaluation.base.roster.models import Membership
@@ -38,7 +37,6 @@ from evaluation.cycle.rectification.states import DONE
 from evaluation.cycle.report import todos as report
 from evaluation.cycle.report.states import ReportState
 from evaluation.cycle.result import todos as result
-from evaluation.cycle.result.follow_up.queries import publications_of
 from evaluation.cycle.result.letters import unrated_with_letter
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import awaits_first_letter, last_day_to_object, letter_follows
@@ -248,18 +246,6 @@ def without_report(plan: Plan) -> list[str]:
 
 def without_record(plan: Plan) -> list[tuple[str, str]]:
     """Return the title and address of each paper about an event that the archive lacks, as it makes none of them."""
-    return _without_hearings(plan) + _without_bulletin(plan)
-
-
-def _without_bulletin(plan: Plan) -> list[tuple[str, str]]:
-    if not (rules_of(plan).published_later and publications_of(plan).exists()):
-        return []
-    if plan.copies_kept.filter(key="bulletin").exists():
-        return []
-    return [(KINDS["result_bulletin"].name, reverse("paper", args=[plan.code, "bulletin"]))]
-
-
-def _without_hearings(plan: Plan) -> list[tuple[str, str]]:
     """The records of visits and of forums."""
     if not has_step(plan, Stage.OPINIONS):
         return []

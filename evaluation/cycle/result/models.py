@@ -56,12 +56,20 @@ class Publication(models.Model):
     way = models.CharField(max_length=100)  # where or how
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     entered_at = models.DateTimeField(auto_now_add=True)
+    number = models.PositiveSmallIntegerField(default=1, db_default=1)  # of its bulletin, among those of the plan
+    # the keys of those whose results it gave; `results` loses one that is corrected afterwards
+    assessments = models.JSONField(default=list, db_default=[])
 
     class Meta:
         ordering = ["day", "pk"]
 
     def __str__(self) -> str:
         return f"{self.day} {self.way}"
+
+    @property
+    def bulletin_key(self) -> str:
+        """Return the key of its bulletin among the plan's papers."""
+        return "bulletin" if self.number == 1 else f"bulletin-{self.number}"
 
 
 class Result(models.Model):

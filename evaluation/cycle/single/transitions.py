@@ -52,7 +52,7 @@ _on_record = _here_or_added(
     | Q(Exists(_withdrawals))
     | Q(Exists(Decision.objects.filter(meeting=OuterRef("pk"))))
     | Q(Exists(Paper.objects.filter(_has_left, meeting_code=OuterRef("code"))))
-    | (IS_SINGLE & Q(Exists(KeptCopy.objects.filter(plan=OuterRef("plan"), is_sent=True))))
+    | (IS_SINGLE & Q(Exists(KeptCopy.objects.filter(plan=OuterRef("plan"), is_sent=True, final_step=""))))
     | (IS_SINGLE & Q(Exists(Paper.objects.filter(_has_left, plan=OuterRef("plan")))))
 )
 _on_agenda = AgendaItem.objects.filter(meeting=OuterRef(OuterRef("pk"))).values("assessment")

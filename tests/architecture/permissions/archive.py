@@ -35,6 +35,8 @@ kept_copy          GET    200     404    404    404    404   404     404    404 
 kept_copy          POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 kept_file          GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 take_back_acceptance POST 409     404    404    404    404   404     404    404    404   | 404    404   404    | in
+correct_copy       POST   409     404    404    404    404   404     404    404    404   | 404    404   404    | in
+office_copy        GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 discard_copy       POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 supplement         GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
 file_supplement    POST   409     404    404    404    404   404     404    403    404   | 404    404   404    | in
@@ -107,7 +109,8 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     bundle.supplements.create(number=1, file=bundle.file.name, size=2, retention_classes=[], sealed_by=people.insider)
     keep_printed(plan, [make_draft(people.town, next(upward_report(plan)))], people.insider)
     copy = {"code": plan.copies_kept.latest("pk").code}
-    found |= dict.fromkeys(("kept_copy", "kept_file", "take_back_acceptance", "discard_copy"), copy)
+    found |= dict.fromkeys(("kept_copy", "kept_file", "correct_copy", "take_back_acceptance", "discard_copy"), copy)
+    found["office_copy"] = {"key": "points_sheet-none"}
     found["papers_of_kind"] = {"code": plan.code, "kind": "feedback_letter"}
     found["supplement"] = number | {"serial": 1}
     return found | {"paper": {"code": plan.code, "key": "plan"}, "bundle": number, "correct_bundle": number}

@@ -2,9 +2,10 @@
 
 from collections.abc import Sequence
 from datetime import date
+from typing import Any, cast
 
 from django.db import transaction
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from documents.statements.count import day_words
@@ -16,6 +17,7 @@ from evaluation.cycle.archive.actions.storing import UNSEALED, drafts, drop_pape
 from evaluation.cycle.archive.bundles.of_record import place_for, place_of
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.comparing.editions import edition
+from evaluation.cycle.archive.comparing.names import names_in
 from evaluation.cycle.archive.comparing.outdated import (
     compare_copy,
     comparisons,
@@ -30,7 +32,6 @@ from evaluation.cycle.archive.filing.finals import current_final, lines_of
 from evaluation.cycle.archive.filing.register import lock_plan
 from evaluation.cycle.archive.filing.use import (
     BEFORE_A_MEETING,
-    DELIVERED,
     OF_RECTIFICATION,
     SENT_AHEAD,
     holder_of,
@@ -38,7 +39,7 @@ from evaluation.cycle.archive.filing.use import (
     state_of_meeting,
 )
 from evaluation.cycle.archive.letters.issuing import Draft, make_draft
-from evaluation.cycle.archive.models import OF_A_FINAL, KeptCopy, Paper
+from evaluation.cycle.archive.models import OF_A_FINAL, Holder, KeptCopy, Paper, congress_of, plan_of_holder
 from evaluation.cycle.archive.papers import private_grades
 from evaluation.cycle.archive.queries import is_sealed
 from evaluation.cycle.archive.transitions import ACCEPT_OUTDATED, DISCARD_COPY, OUT, TAKE_BACK_ACCEPTANCE
@@ -47,7 +48,6 @@ from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry
-from evaluation.cycle.result.models import Publication
 
 
 @transaction.atomic
@@ -82,39 +82,20 @@ def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
         note_download(same)
         is_redone = same.paper and not draft.is_in(same.paper) and _is_unsealed(same.paper)  # another date or template
         is_redone = is_redone and same.paper and same.paper.edition == edition()  # not just a new release's wording
-        if same.paper and is_redone and not _delivered(standing).filter(pk=same.pk).exists():
-            former, same.paper = same.paper, _store(plan, draft, same.paper.file_name, by)
+        if same.paper and is_redone:
+            former, same.paper = same.paper, store_draft(plan, draft, same.paper.file_name, by)
             same.save(update_fields=["paper"])
-            _drop_unused(former)
+            drop_unused(former)
         return
     if state != MeetingState.UNDER_WAY:  # else both were used in the hall
-        _delivered(standing).update(is_sent=True, is_replaced=True)
         standing.update(is_replaced=True)
-    paper = None if blank else _store(plan, draft, free_name(plan, entry, _name_of(plan, draft)), by)
-    note_download(_add_copy(plan, entry, paper, lines, by, is_form=blank))
+    paper = None if blank else store_draft(plan, draft, free_name(plan, entry, _name_of(plan, draft)), by)
+    note_download(add_copy(plan, entry, paper, lines, by, is_form=blank))
 
 
-def note_download(copy: KeptCopy) -> None:
-    """Note that the office has taken this copy away."""
-    KeptCopy.objects.filter(pk=copy.pk).update(downloaded_at=timezone.now())
-
-
-def _delivered(copies: QuerySet[KeptCopy]) -> QuerySet[KeptCopy]:
-    """The prints that went out. Once replaced, they count as sent.
-
-    They are a review's letter that stood when its delivery was recorded, and the bulletin of a publication that stood
-    when the next one was.
-    """
-    letter = Q(
-        kind__in=DELIVERED, assessment__review_steps__step="letter", assessment__review_steps__entered_at__gte=F("at")
-    )
-    publications = Publication.objects.filter(plan=OuterRef("plan"))
-    before, after = (
-        publications.filter(entered_at__lte=OuterRef("at")),
-        publications.filter(entered_at__gt=OuterRef("at")),
-    )
-    bulletin = Q(Exists(before), Exists(after), kind="result_bulletin")
-    return copies.filter(letter | bulletin, is_sent=False, paper__final=None)
+def note_download(*copies: KeptCopy) -> None:
+    """Note that somebody has taken these copies away."""
+    KeptCopy.objects.filter(pk__in=[copy.pk for copy in copies]).update(downloaded_at=timezone.now())
 
 
 def _name_of(plan: Plan, draft: Draft) -> str:
@@ -128,8 +109,9 @@ def _name_of(plan: Plan, draft: Draft) -> str:
     return beside[-1].file_name if beside else draft.name
 
 
-def _store(plan: Plan, draft: Draft, name: str, by: Membership) -> Paper:
-    entry = draft.entry
+def store_draft(holder: Holder, draft: Draft, name: str, by: Membership) -> Paper:
+    """File a draft under this name, in the place of any that was made for the archive alone."""
+    entry, plan = draft.entry, plan_of_holder(holder)
     paper = store_paper(
         data=draft.data,
         file_name=name,
@@ -140,7 +122,8 @@ def _store(plan: Plan, draft: Draft, name: str, by: Membership) -> Paper:
         meeting_code=entry.meeting_code,
         written_on=draft.facts.made_on,
     )
-    _drop_drafts_beside(plan, entry, paper)
+    if plan:
+        _drop_drafts_beside(plan, entry, paper)
     return paper
 
 
@@ -153,16 +136,17 @@ def _is_unsealed(paper: Paper) -> bool:
     return Paper.objects.filter(UNSEALED, pk=paper.pk).exists()
 
 
-def _drop_unused(paper: Paper) -> None:
+def drop_unused(paper: Paper) -> None:
+    """Delete a file that no copy, letter or bundle holds any more."""
     drop_papers(drafts().filter(pk=paper.pk))
 
 
-def _add_copy(
-    plan: Plan, entry: Entry, paper: Paper | None, lines: Sequence[str], by: Membership, **flags: bool
+def add_copy(
+    holder: Holder, entry: Entry, paper: Paper | None, lines: Sequence[str], by: Membership, **facts: Any
 ) -> KeptCopy:
+    """Add a copy of this file. `lines`: what its facts said."""
     about = f"（{entry.about}）" if entry.about else ""
-    return KeptCopy.objects.create(
-        plan=plan,
+    return holder.copies_kept.create(
         key=entry.key,
         kind=entry.kind,
         title=f"{entry.title}{about}"[:200],
@@ -172,7 +156,7 @@ def _add_copy(
         lines=list(lines),
         edition=edition(),
         by=by,
-        **flags,
+        **facts,
     )
 
 
@@ -190,35 +174,39 @@ def follow_final(plan: Plan | None, key: str) -> None:
         and not copies.filter(paper__final=final, is_replaced=False).exists()
     ):
         lines = final.draft_lines if final.edition == edition() else lines_of(entry.facts())
-        copy = _add_copy(plan, entry, final.files.all()[0], lines, final.uploaded_by)
+        copy = add_copy(
+            plan, entry, final.files.all()[0], lines, final.uploaded_by, names=names_in(lines, plan.congress)
+        )
         copies.filter(pk=copy.pk).update(at=final.uploaded_at)
         compare_copies(watched().filter(pk=copy.pk))
 
 
-def make_way(plan: Plan, key: str) -> None:
+def make_way(holder: Holder, key: str) -> None:
     """Before a paper is sent: it takes the place of the copies so far.
 
     A letter stays in the archive, as does a report that is corrected. One that was right is only filed anew.
     """
-    earlier = plan.copies_kept.filter(key=key, is_replaced=False)
+    earlier = holder.copies_kept.filter(key=key, is_replaced=False)
     earlier.filter(OF_A_FINAL).delete()
     asked = list(earlier.filter(is_sent=True).values_list("pk", flat=True))
-    earlier.filter(is_sent=True, outdated_digest="", paper__letter=None, paper__final=None).update(is_sent=False)
-    _delivered(earlier).update(is_sent=True, is_replaced=True)
+    right = earlier.filter(is_sent=True, outdated_digest="", paper__letter=None, paper__final=None)
+    right.update(is_sent=False, final_step="")
     earlier.update(is_replaced=True)
     if asked:
         todos.refresh(KeptCopy, asked)
 
 
-def keep_sent(plan: Plan, entry: Entry, paper: Paper, by: Membership) -> KeptCopy:
+def keep_sent(holder: Holder, entry: Entry, paper: Paper, by: Membership) -> KeptCopy:
     """Note that this file was issued or reported. A final version says what the facts said at its upload."""
-    final = current_final(plan.congress, plan, entry.key)
+    congress, plan = congress_of(holder), plan_of_holder(holder)
+    final = current_final(congress, plan, entry.key)
     lines = final.draft_lines if final and final.edition == edition() else lines_of(entry.facts())
-    copy = _add_copy(plan, entry, paper, lines, by, is_sent=True)
-    private_grades.note_given_out(plan, entry)
+    copy = add_copy(holder, entry, paper, lines, by, is_sent=True, names=names_in(lines, congress))
+    if plan:
+        private_grades.note_given_out(plan, entry)
     if final:
         compare_copies(KeptCopy.objects.filter(pk=copy.pk))
-    else:
+    elif plan:
         _drop_drafts_beside(plan, entry, paper)
     return copy
 
@@ -274,7 +262,7 @@ def _follow_edition(copy: KeptCopy) -> None:
     """What was right stays right in the new wording, and what was answered stays answered."""
     lines = present_lines(copy)
     if not copy.outdated_digest:
-        copy.lines = lines
+        copy.lines, copy.names = lines, copy.names | names_in(lines, congress_of(copy.holder))
     else:
         copy.accepted_digest = digest_of(lines) if copy.is_accepted else copy.accepted_digest
         copy.outdated_digest = digest_of(lines)
@@ -315,7 +303,7 @@ def discard_copy(*, copy: KeptCopy, by: Membership, replace: bool = False) -> Lo
 
     `replace`: of a print that the hall never saw, the present text is filed instead. Raises NotOutdated.
     """
-    plan, paper = copy.plan, copy.paper
+    plan, paper = cast("Plan", copy.plan), copy.paper  # only a plan has prints
     entry = entry_of(copy) if replace and perhaps_unused().filter(pk=copy.pk).exists() else None
     if replace and entry is None:
         raise NotOutdated
@@ -325,10 +313,10 @@ def discard_copy(*, copy: KeptCopy, by: Membership, replace: bool = False) -> Lo
         others.filter(pk=before.pk).update(is_replaced=False)
     KeptCopy.objects.filter(pk=copy.pk).delete()
     if paper:
-        _drop_unused(paper)
+        drop_unused(paper)
     if entry:
         draft = make_draft(plan.congress, entry)
-        _store(plan, draft, free_name(plan, entry, draft.name), by)
+        store_draft(plan, draft, free_name(plan, entry, draft.name), by)
     if before and before.is_replaced:  # one that stood all along may be history by now
         compare_copies(others.filter(is_replaced=False))
     return Logged(None, {"kind": copy.kind} | ({"replace": True} if replace else {}), about=plan)

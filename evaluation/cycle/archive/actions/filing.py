@@ -15,6 +15,7 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.actions.copies import compare_copies
 from evaluation.cycle.archive.actions.destroying import delete_with_files
+from evaluation.cycle.archive.actions.final_copies import keep_final_papers
 from evaluation.cycle.archive.actions.storing import drafts, drop_papers, free_name, store_paper
 from evaluation.cycle.archive.bundles.of_record import KEPT_BESIDE, Place, papers_in, place_for, place_of
 from evaluation.cycle.archive.bundles.of_record import papers as papers_of_record
@@ -81,6 +82,7 @@ def file_papers(
     Each paper is kept in a transaction of its own, so it can be stopped and started again.
     """
     with_pdf = pdf and not why_no_archival_pdf()
+    keep_final_papers(plan)
     compare_copies(watched().filter(plan=plan))
     if has_changed(plan):
         compare_copies(watched(with_finished=True).filter(plan=plan, is_sent=False).exclude(pk__in=watched()))

@@ -12,12 +12,14 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.cycle.archive.actions.copies import compare_copies, follow_final, keep_sent, make_way
 from evaluation.cycle.archive.actions.filing import file_paper
+from evaluation.cycle.archive.actions.final_copies import keep_final_papers
 from evaluation.cycle.archive.actions.storing import free_name, store_paper
 from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.archive.comparing.outdated import entry_of, watched
 from evaluation.cycle.archive.errors import GapUnexplained, LetterIssued, NotALetter, NumberTaken
 from evaluation.cycle.archive.filing.finals import current_final, versions_of
 from evaluation.cycle.archive.filing.register import lock_plan
+from evaluation.cycle.archive.hooks import FINAL_OFFICE_PAPERS
 from evaluation.cycle.archive.letters.issuing import (
     dispatch_sheet,
     framed,
@@ -27,7 +29,7 @@ from evaluation.cycle.archive.letters.issuing import (
     sheet_name,
 )
 from evaluation.cycle.archive.letters.outgoing import find_letter
-from evaluation.cycle.archive.models import Letter, LetterNumber
+from evaluation.cycle.archive.models import Holder, Letter, LetterNumber
 from evaluation.cycle.archive.queries import is_sealed
 from evaluation.cycle.archive.readers import check_issuing
 from evaluation.cycle.archive.style.templating import render_own
@@ -77,14 +79,16 @@ def issue_letter(
     facts = entry.facts()
     wanted.issuer = other_issuer(congress, facts)
     letter.number = _take_number(wanted, between.strip())
+    holder = _holder_of_copies(congress, plan, key)
+    if holder:
+        keep_final_papers(holder, [key])
+        compare_copies(watched().filter(pk__in=holder.copies_kept.filter(key=key, is_sent=True)))
+        make_way(holder, key)
     paper, slip = framed(congress, facts, letter), dispatch_sheet(congress, facts, letter)
     about: dict[str, Any] = (
         {"plan": plan, "assessment": entry.assessment, "meeting_code": entry.meeting_code} if plan else {}
     )
     store = partial(file_paper if plan else store_paper, written_on=letter.signed_on, by=by, **about)
-    if plan:
-        compare_copies(watched().filter(plan=plan, key=key, is_sent=True))
-        make_way(plan, key)
     if final := current_final(congress, plan, key):
         final.files.update(written_on=letter.signed_on)
         issued = list(final.files.all())
@@ -93,8 +97,8 @@ def issue_letter(
         issued = [store(kind=entry.kind, file_name=name, data=render_own(congress, paper))]
     letter.paper = issued[0]
     letter.save()
-    if plan:
-        keep_sent(plan, entry, issued[0], by)
+    if holder:
+        keep_sent(holder, entry, issued[0], by)
     issued.append(store(kind="dispatch_sheet", file_name=sheet_name(letter.number), data=render_own(congress, slip)))
     if plan and is_sealed(lock_plan(plan)):
         file_supplement(plan=plan, papers=issued, reason=f"{entry.title}（{letter.number}）", by=by)
@@ -117,12 +121,17 @@ def withdraw_letter(
     letter.save(update_fields=["withdrawn_because"])
     versions_of(congress, plan, key).filter(withdrawn_because="").update(withdrawn_because=letter.withdrawn_because)
     follow_final(plan, key)
-    if plan:  # an outdated letter is to be done until its correction is issued
-        sent = plan.copies_kept.filter(key=key, is_sent=True, is_replaced=False)
+    if holder := _holder_of_copies(congress, plan, key):  # an outdated letter waits until its correction is issued
+        sent = holder.copies_kept.filter(key=key, is_sent=True, is_replaced=False)
         compare_copies(watched().filter(pk__in=sent))
         if not any(copy.outdated_digest and entry_of(copy) for copy in sent):
-            make_way(plan, key)
+            make_way(holder, key)
     return Logged(letter, {"number": str(letter.number)}, about=letter)
+
+
+def _holder_of_copies(congress: Congress, plan: Plan | None, key: str) -> Holder | None:
+    """Return None for a letter that is not compared with the facts, such as a reminder."""
+    return plan or (congress if key.partition("-")[0] in FINAL_OFFICE_PAPERS else None)
 
 
 def _stand_aside(congress: Congress, plan: Plan | None, key: str, by: Membership) -> None:

@@ -11,6 +11,7 @@ from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.actions.copies import compare_copies, keep_sent, make_way
 from evaluation.cycle.archive.actions.filing import file_paper, file_papers, file_pdfs
+from evaluation.cycle.archive.actions.final_copies import keep_final_papers
 from evaluation.cycle.archive.actions.storing import free_name
 from evaluation.cycle.archive.actions.sum_of_returns import file_sum
 from evaluation.cycle.archive.bundles.contents import bundle_entries
@@ -99,6 +100,7 @@ def correct_bundle(*, bundle: Bundle, reason: str, by: Membership) -> Logged[Bun
 
 
 def _write(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: str = "") -> Bundle:
+    keep_final_papers(plan)
     compare_copies(watched().filter(plan=plan))
     if plan.state == PlanState.SENT_DOWN:
         file_sum(plan, by)

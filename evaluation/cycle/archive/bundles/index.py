@@ -256,8 +256,9 @@ def _signing_group(paper: Paper, rules: Rules) -> str:
 
 
 def _gives_way(copy: KeptCopy, finals: Container[str], overtaken: set[str]) -> bool:
-    """Whether it was only printed, and its paper has a final version that is still right."""
-    return copy.key in finals and copy.key not in overtaken and not (copy.is_sent or copy.is_replaced)
+    """Whether it was neither issued nor reported, and its paper has a final version that is still right."""
+    is_issued = copy.is_sent and not copy.final_step
+    return copy.key in finals and copy.key not in overtaken and not (is_issued or copy.is_replaced)
 
 
 def _copy_remark(copy: KeptCopy | None, paper: Paper, overtaken: set[str]) -> str:
@@ -284,7 +285,9 @@ def _delivery_remark(paper: Paper, delivered: Mapping[int, int]) -> str:
 
 
 def _replaced_remark(sent: KeptCopy, paper: Paper) -> str:
-    is_print = not (paper.final_id or hasattr(paper, "letter"))
+    if sent.final_step:
+        return "已另有更正件"
+    is_print = not (paper.final_id or hasattr(paper, "letter"))  # releases up to 0.6.0 left these two kinds
     if is_print and sent.kind in DELIVERED:
         return "登记交办时的印件"
     if is_print and sent.kind == "result_bulletin":

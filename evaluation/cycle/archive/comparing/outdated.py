@@ -9,11 +9,13 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet, Value
 from documents.finals import Segment, changed_lines
 from documents.finals.changes import plain
 from evaluation.base.core.models import Job
-from evaluation.cycle.archive.catalogue import find, of_meeting
+from evaluation.cycle.archive.catalogue import of_meeting
 from evaluation.cycle.archive.comparing.editions import edition
+from evaluation.cycle.archive.comparing.names import present_names, with_former_names
 from evaluation.cycle.archive.filing.finals import lines_of
 from evaluation.cycle.archive.filing.use import BEFORE_A_MEETING, OF_RECTIFICATION, holder_of
-from evaluation.cycle.archive.models import OF_A_FINAL, FinalVersion, KeptCopy
+from evaluation.cycle.archive.letters.outgoing import find_paper
+from evaluation.cycle.archive.models import OF_A_FINAL, FinalVersion, KeptCopy, congress_of
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import BEFORE, MeetingState, Presence
 from evaluation.cycle.plan.models import Plan
@@ -59,7 +61,9 @@ def watched(*, with_finished: bool = False) -> QuerySet[KeptCopy]:
     finals = FinalVersion.objects.filter(plan=OuterRef("plan"), key=OuterRef("key"), withdrawn_because="")
     goes_on = Q(outdated_digest__gt="") | Q(kind__in=OF_RECTIFICATION, is_sent=False)
     return KeptCopy.objects.filter(
-        Q(plan__state__in=OPEN) | Q(plan__state=PlanState.FINISHED) & (Q() if with_finished else goes_on),
+        Q(plan=None)
+        | Q(plan__state__in=OPEN)
+        | Q(plan__state=PlanState.FINISHED) & (Q() if with_finished else goes_on),
         Q(Exists(to_come)) | ~(Q(kind__in=BEFORE_A_MEETING) | Q(is_form=True, meeting_code__gt="")),
         Q(is_sent=True) | OF_A_FINAL | (~Q(Exists(finals)) & (Q(is_form=False) | Q(meeting_code__gt=""))),
         is_replaced=False,
@@ -95,15 +99,19 @@ def perhaps_unused() -> QuerySet[KeptCopy]:
 def entry_of(copy: KeptCopy) -> Entry | None:
     """The same paper as it can be made now."""
     if not copy.meeting_code:
-        return find(copy.plan, copy.key)
+        return find_paper(congress_of(copy.holder), copy.plan, copy.key)
     meeting = Meeting.objects.select_related("plan__congress", "group").get(code=copy.meeting_code)
     return next((entry for entry in of_meeting(meeting) if entry.key == copy.key), None)
 
 
 def present_lines(copy: KeptCopy) -> list[str]:
+    """Return what the paper says now. Unless it is a mere print, lines that differ only by names stay as they were."""
     entry = entry_of(copy)
     is_unsent = not (copy.is_sent or (copy.paper and copy.paper.final_id))
-    return lines_of(entry.facts(), is_unsent=is_unsent) if entry else []
+    lines = lines_of(entry.facts(), is_unsent=is_unsent) if entry else []
+    if is_unsent or lines == copy.lines:
+        return lines
+    return with_former_names(lines, copy.lines, copy.names | present_names(congress_of(copy.holder)))
 
 
 def compare_copy(copy: KeptCopy) -> Outdated | None:

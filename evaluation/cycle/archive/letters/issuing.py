@@ -4,7 +4,8 @@ from dataclasses import replace
 from pathlib import PurePath
 from typing import NamedTuple
 
-from django.db.models import Max
+from django.db.models import Max, QuerySet
+from django.utils import timezone
 
 from documents.facts import (
     KINDS,
@@ -20,13 +21,14 @@ from documents.facts import (
 from documents.facts import Letter as Frame
 from documents.facts.minutes import OfMinutes
 from documents.papers import render, title_of
+from documents.statements.count import day_words
 from documents.statements.result import as_told_by
 from evaluation.base.roster.models import Congress
 from evaluation.base.roster.office import signature_of, staff_office_of
 from evaluation.cycle.archive.filing.finals import current_final, file_of
 from evaluation.cycle.archive.filing.register import handed_out, holds
 from evaluation.cycle.archive.filing.use import BEFORE_A_MEETING, holder_of, state_of_meeting
-from evaluation.cycle.archive.models import Letter, LetterNumber, UpwardReport
+from evaluation.cycle.archive.models import Holder, KeptCopy, Letter, LetterNumber, UpwardReport
 from evaluation.cycle.archive.models import Paper as FiledPaper
 from evaluation.cycle.archive.style.house_style import masthead_of, own_code, usual_code
 from evaluation.cycle.archive.style.templating import render_own
@@ -69,11 +71,15 @@ def stale_record(sent: UpwardReport | None) -> StaleRecord | None:
 
 
 class Record(NamedTuple):
-    """The file that counts as a paper. `uploaded`: it came from outside, and is handed out as it is."""
+    """The file that counts as a paper. `uploaded`: it came from outside, and is handed out as it is.
+
+    `copy`: the one that was kept when its subject became final, if the file is that.
+    """
 
     name: str
     data: bytes
     uploaded: bool = False
+    copy: KeptCopy | None = None
 
 
 class Draft(NamedTuple):
@@ -106,7 +112,7 @@ def hand_out(congress: Congress, plan: Plan | None, entry: Entry) -> tuple[Recor
 
 
 def fixed_record(congress: Congress, plan: Plan | None, entry: Entry) -> Record | None:
-    """The final version; else the scheme's or report's own file, or the paper as it was issued, reported or used."""
+    """The final version; else the scheme's or report's own file, or the paper as it was issued, used or made final."""
     if final := current_final(congress, plan, entry.key):
         return Record(*file_of(final), uploaded=True)
     if scheme := scheme_of(plan, entry):
@@ -118,7 +124,28 @@ def fixed_record(congress: Congress, plan: Plan | None, entry: Entry) -> Record 
     letter = letter_of(congress, plan, entry.key) if KINDS[entry.kind].letter else None
     sent = UpwardReport.objects.filter(plan=plan).first() if entry.kind in UPWARD else None
     kept = (letter.paper if letter else None) or (sent.paper if sent else None) or _as_used(plan, entry)
-    return Record(*handed_out(kept), kept.uploaded) if kept else None
+    if kept:
+        return Record(*handed_out(kept), kept.uploaded)
+    copy = final_copy(holder_of(plan) if plan and entry.meeting_code else plan or congress, entry.key)
+    return Record(*handed_out(copy.paper), copy=copy) if copy and copy.paper else None
+
+
+def _final_copies(holder: Holder, key: str) -> QuerySet[KeptCopy]:
+    return holder.copies_kept.filter(key=key).exclude(final_step="").select_related("paper").defer("lines")
+
+
+def final_copy(holder: Holder, key: str) -> KeptCopy | None:
+    """Return the copy that is this paper because its subject is final."""
+    return _final_copies(holder, key).filter(is_replaced=False).first()
+
+
+def correction_mark(holder: Holder, key: str) -> str:
+    """Return the line by which a paper names the final copy that it replaces; empty if it replaces none."""
+    former = _final_copies(holder, key).filter(is_replaced=True).last()
+    if former is None or former.paper is None:
+        return ""
+    day = former.paper.written_on or timezone.localdate(former.at)
+    return f"更正件：替代{day_words(day)}的《{former.title.partition('（')[0]}》"
 
 
 def _as_used(plan: Plan | None, entry: Entry) -> FiledPaper | None:
@@ -176,10 +203,11 @@ def last_number(congress: Congress, code: str, year: int, series: str = "", issu
 def framed(congress: Congress, facts: Paper, letter: Letter) -> Paper:
     """The facts of a paper as a letter, dated by the day on which it was signed (GB/T 9704-2012, 7.3.5.4)."""
     replaced = replaced_by(letter) if letter.key else None
+    mark = f"本件替代{replaced.number}" if replaced else correction_mark(letter.plan or congress, letter.key)
     form = KINDS[kind_of(facts)].form
     frame = Frame(
         form=form,
-        mark=f"本件替代{replaced.number}" if replaced else "",
+        mark=mark,
         number=letter.number.printed if letter.number else "",
         masthead=masthead_of(congress, form, facts.letterhead.removesuffix("文件")),
         signer=letter.signed_by,

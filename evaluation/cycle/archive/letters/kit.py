@@ -46,7 +46,7 @@ def kit_of(meeting: Meeting, progress: Progress) -> tuple[bytes, list[Draft]]:
     files: list[tuple[str, bytes]] = []
     parts, drafts = [], list[Draft]()
     for number, entry in enumerate(wanted, 1):
-        (name, data, uploaded), made = hand_out(meeting.plan.congress, meeting.plan, entry)
+        (name, data, uploaded, _copy), made = hand_out(meeting.plan.congress, meeting.plan, entry)
         drafts += made
         stem, _dot, ending = f"{number:02d}-{name}".rpartition(".")
         if uploaded:

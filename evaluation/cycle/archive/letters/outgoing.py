@@ -22,7 +22,8 @@ from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.papers.suggestions import hand_over_notice, suggestion_reminder
 
 SUGGESTIONS = "suggestions"  # stands in addresses where others have the code of their plan
-WITHOUT_PLAN = frozenset({SUGGESTIONS, "office"})
+OFFICE = "office"  # likewise, for the other papers that belong to no plan
+WITHOUT_PLAN = frozenset({SUGGESTIONS, OFFICE})
 INDEX, SHEET = "index", "sheet-"  # the keys of the archive's index, and of a letter's 发文稿纸 before the letter's own
 
 

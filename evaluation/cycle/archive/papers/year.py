@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Count, Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from documents.facts import PresidiumReport, ResultBulletin
@@ -54,7 +54,7 @@ from evaluation.cycle.report.states import ReportState
 from evaluation.cycle.result.follow_up.queries import publications_of
 from evaluation.cycle.result.grading.poor_results import is_poor_result
 from evaluation.cycle.result.letters import letters_delivered
-from evaluation.cycle.result.models import Objection, Result, Talk
+from evaluation.cycle.result.models import Objection, Publication, Result, Talk
 from evaluation.cycle.result.papers.meetings import with_occasion
 from evaluation.cycle.result.papers.outgoing import chosen_projects
 from evaluation.cycle.result.papers.raised import RaisedCounts, count_raised
@@ -65,14 +65,21 @@ QUOTED = 120  # characters of the answer to an objection; a longer one stands in
 RAISING = (Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)  # the stages in which problems are written down
 
 
-def published_results(plan: Plan) -> QuerySet[Result]:
-    return Result.objects.filter(public_results(), assessment__plan=plan)
+def published_results(plan: Plan, until: Publication | None = None) -> QuerySet[Result]:
+    """Return the results that are public. `until`: only those that had been made public by that publication."""
+    results = Result.objects.filter(public_results(), assessment__plan=plan)
+    if until is None:
+        return results
+    so_far = plan.publications.filter(pk__lte=until.pk).values_list("assessments", flat=True)
+    announced = Q(publication=None, notified_at__lte=until.entered_at)
+    return results.filter(announced | Q(assessment__in=[about for listed in so_far for about in listed]))
 
 
-def result_bulletin(plan: Plan) -> ResultBulletin:
-    """测评结果通报 of the results that are public: dated by the day on which the last one became so."""
-    results = published_results(plan)
-    last, publication = results.order_by("notified_at", "pk").last(), publications_of(plan).last()
+def result_bulletin(plan: Plan, publication: Publication | None = None) -> ResultBulletin:
+    """Return the 测评结果通报 of a publication, with the results of earlier ones; by default that of the last."""
+    publication = publication or publications_of(plan).order_by("pk").last()
+    results = published_results(plan, publication)
+    last = results.order_by("notified_at", "pk").last()
     unpublished = Result.objects.filter(assessment__plan=plan).exclude(pk__in=results).count()
     bulletin = ResultBulletin(
         **year_results(plan, results) | (_who_else_reported(plan, results) if unpublished else {}),
@@ -166,8 +173,9 @@ def presidium_report(plan: Plan) -> PresidiumReport:
 def _publications(plan: Plan, until: date) -> tuple[Published, ...]:
     if not rules_of(plan).published_later:
         return ()
-    made = publications_of(plan).filter(day__lte=until).annotate(count=Count("results")).order_by("day", "pk")
-    return tuple(Published(*row) for row in made.values_list("day", "way", "count"))
+    rated = set(Result.objects.filter(assessment__plan=plan).values_list("assessment", flat=True))
+    made = plan.publications.filter(day__lte=until).values_list("day", "way", "assessments")
+    return tuple(Published(day, way, count) for day, way, listed in made if (count := len(rated.intersection(listed))))
 
 
 def _outstanding(plan: Plan, sent_on: date | None) -> Choice | None:

@@ -1,4 +1,4 @@
-"""After an action, a job compares what left the office with the facts, and drops filed drafts that differ from them."""
+"""After an action, a job keeps what has become final, compares the copies with the facts, and drops stale drafts."""
 
 from collections.abc import Sequence
 from uuid import uuid4
@@ -11,6 +11,7 @@ from evaluation.base.core.models import Job
 from evaluation.base.roster.models import Congress, Mandate, Membership, NameCorrection, RosterImport
 from evaluation.cycle.archive.actions.copies import compare_copies
 from evaluation.cycle.archive.actions.filing import drop_stale_drafts
+from evaluation.cycle.archive.actions.final_copies import keep_final_papers
 from evaluation.cycle.archive.actions.storing import drafts
 from evaluation.cycle.archive.actions.supplements import RECTIFICATION_JOB
 from evaluation.cycle.archive.comparing.editions import edition
@@ -20,7 +21,7 @@ from evaluation.cycle.archive.queries import is_sealed
 from evaluation.cycle.archive.transitions import TYPE_SECTIONS
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.rectification.queries import unresolved
-from evaluation.cycle.result.models import Objection
+from evaluation.cycle.result.models import Objection, Result
 
 ITEM_MENDED = frozenset({"rectification.delete_item", "rectification.correct_item"})
 OF_EVERY_PLAN = (Congress, Mandate, NameCorrection, RosterImport)  # names and seats
@@ -38,6 +39,7 @@ def ask_for_comparison(by: Membership, action: str, targets: Sequence[Model], **
     else:
         plans = Plan.objects.filter(pk__in=numbers - {0})
     kept = Exists(KeptCopy.objects.filter(plan=OuterRef("pk"))) | Exists(Paper.objects.filter(plan=OuterRef("pk")))
+    kept |= Exists(Result.objects.filter(assessment__plan=OuterRef("pk")))  # its papers may have become final
     only = next(iter(deputies)) if len(deputies) == len(targets) == 1 else 0
     for number, congress in plans.filter(kept).values_list("pk", "congress"):
         _enqueue(number, congress, only)
@@ -72,6 +74,7 @@ def compare_papers(plan: Plan, assessment: int = 0) -> None:
 
     A city has too many drafts about deputies to make them after every action; they are made again before sealing.
     """
+    keep_final_papers(plan)
     in_reach = Q(assessment=None) | Q(assessment=assessment)
     compare_copies(watched().filter(in_reach if assessment else Q(), plan=plan))
     if asked := list(plan.copies_kept.filter(is_sent=True).exclude(outdated_digest="").values_list("pk", flat=True)):

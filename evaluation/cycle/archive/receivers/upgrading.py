@@ -1,4 +1,4 @@
-"""After an upgrade, papers that left the office are compared in the new release's wording."""
+"""After an upgrade, copies are compared in the new release's wording, and what is final is kept."""
 
 import logging
 from collections.abc import Sequence
@@ -14,8 +14,10 @@ from documents.finals.changes import plain
 from evaluation.base.core.installation.schema import lacks_migrations
 from evaluation.base.core.texts import bare
 from evaluation.base.core.todos import refresh
+from evaluation.base.roster.models import Congress
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.actions.copies import compare_copies, follow_final, keep_sent
+from evaluation.cycle.archive.actions.final_copies import keep_final_papers
 from evaluation.cycle.archive.actions.seal_bundle import seal_further_ratings
 from evaluation.cycle.archive.comparing.editions import edition
 from evaluation.cycle.archive.comparing.outdated import OPEN, watched
@@ -24,8 +26,20 @@ from evaluation.cycle.archive.errors import NotALetter
 from evaluation.cycle.archive.filing.finals import lines_of_facts
 from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.filing.use import had_feedback
+from evaluation.cycle.archive.hooks import FINAL_OFFICE_PAPERS
 from evaluation.cycle.archive.letters.outgoing import find_paper
-from evaluation.cycle.archive.models import Bundle, FinalVersion, KeptCopy, Letter, Paper, UpwardReport
+from evaluation.cycle.archive.models import (
+    Bundle,
+    FinalVersion,
+    Holder,
+    KeptCopy,
+    Letter,
+    Paper,
+    UpwardReport,
+    congress_of,
+    plan_of_holder,
+)
+from evaluation.cycle.archive.transitions import OUT
 from evaluation.cycle.meeting.models import RecordedTally
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.registry import Entry
@@ -40,7 +54,7 @@ def after_upgrade(*, using: str, **_signal: Any) -> None:
     """`post_migrate`, also without new migrations: a release may change nothing but words."""
     if using != DEFAULT_DB_ALIAS or KeptCopy._meta.db_table not in connection.introspection.table_names():  # noqa: SLF001 - Django documents it
         return
-    if not (KeptCopy.objects.exists() or Paper.objects.exists() or Bundle.objects.exists()) or lacks_migrations(using):
+    if not Congress.objects.exists() or lacks_migrations(using):
         return
     try:
         follow_release()
@@ -57,9 +71,10 @@ def follow_release() -> None:
     finals = FinalVersion.objects.filter(Q(plan=None) | Q(plan__state__in=OPEN), withdrawn_because="")
     for final in finals.exclude(edition=edition()).select_related("congress", "plan"):
         _follow_final(final)
-    letters = Letter.objects.filter(plan__state__in=OPEN, withdrawn_because="", paper__isnull=False, paper__copies=None)
-    for letter in letters.select_related("plan__congress", "paper"):
-        _adopt(letter.plan, letter.key, letter.paper)
+    compared = Q(plan__state__in=OPEN) | Q(plan=None, paper__kind__in=list(FINAL_OFFICE_PAPERS))
+    letters = Letter.objects.filter(compared, withdrawn_because="", paper__isnull=False, paper__copies=None)
+    for letter in letters.select_related("congress", "plan__congress", "paper"):
+        _adopt(letter.plan or letter.congress, letter.key, letter.paper)
     reports = UpwardReport.objects.filter(plan__state__in=OPEN).exclude(plan__copies_kept__key="upward")
     for report in reports.select_related("plan__congress", "paper"):
         signed = Paper.objects.filter(plan=report.plan, final__key="upward", final__withdrawn_because="")
@@ -73,6 +88,9 @@ def follow_release() -> None:
     for bundle in Bundle.objects.filter(plan__in=left_open, corrects=None).select_related("plan__congress"):
         with transaction.atomic():
             seal_further_ratings(bundle, system_membership(bundle.plan.congress))
+    for holder in (*Plan.objects.filter(state__in=OUT).select_related("congress"), *Congress.objects.all()):
+        keep_final_papers(holder)
+    compare_copies(watched().exclude(edition=edition()))  # those that came from a bundle
 
 
 @transaction.atomic
@@ -108,14 +126,15 @@ def _follow_final(final: FinalVersion) -> None:
 
 
 @transaction.atomic
-def _adopt(plan: Plan | None, key: str, paper: Paper | None) -> None:
+def _adopt(holder: Holder, key: str, paper: Paper | None) -> None:
     """A paper that was sent before copies were kept."""
-    entry = find_paper(plan.congress, plan, key) if plan else None
-    if not (plan and entry and paper):
+    plan = plan_of_holder(holder)
+    entry = find_paper(congress_of(holder), plan, key)
+    if not (entry and paper):
         return
-    copy = KeptCopy.objects.filter(pk=keep_sent(plan, entry, paper, paper.made_by).pk)
+    copy = KeptCopy.objects.filter(pk=keep_sent(holder, entry, paper, paper.made_by).pk)
     copy.update(at=paper.made_at)
-    if not paper.uploaded and _tally_corrected(plan, paper.made_at):
+    if plan and not paper.uploaded and _tally_corrected(plan, paper.made_at):
         sent = lines_of_draft(content_of(paper))
         if _has_old_figures(plan, entry, sent, paper.made_at):
             copy.update(lines=list(sent))

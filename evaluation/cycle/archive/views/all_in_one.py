@@ -20,10 +20,11 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.office import signature_of
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
-from evaluation.cycle.archive.actions.copies import keep_printed
+from evaluation.cycle.archive.actions.copies import keep_printed, note_download
+from evaluation.cycle.archive.actions.final_copies import keep_final_papers
 from evaluation.cycle.archive.catalogue import deputies_of, of_deputy
 from evaluation.cycle.archive.filing.use import holder_of_paper
-from evaluation.cycle.archive.letters.issuing import Record, hand_out
+from evaluation.cycle.archive.letters.issuing import Draft, Record, hand_out
 from evaluation.cycle.archive.readers import may_read
 from evaluation.cycle.archive.style.templating import own_template
 from evaluation.cycle.archive.views.papers import plan_of
@@ -65,11 +66,12 @@ def papers_of_kind(request: MemberRequest, code: str, kind: str) -> HttpResponse
         messages.warning(request, _("There is no such document yet."))
         return redirect("list_papers", code)
     holders = [holder_of_paper(plan, entry.key) for entry in entries]
+    keep_final_papers(plan, {entry.key for entry in entries})
     handed = [hand_out(by.congress, holder, entry) for holder, entry in zip(holders, entries, strict=True)]
     records, title = [record for record, _drafts in handed], entries[0].title
     if len(records) == 1 and not records[0].uploaded:
         response = send_word(records[0].data, records[0].name)
-    elif all(drafts for _record, drafts in handed) and not (plan.is_about_deputies and own_template(by.congress, kind)):
+    elif _can_be_joined(plan, kind, handed):
         joined = join_papers([(record.data, 1) for record in records], title=title, issuer=signature_of(by.congress))
         response = send_word(joined, f"{title}（{len(records)}份）.docx")
     else:
@@ -77,7 +79,20 @@ def papers_of_kind(request: MemberRequest, code: str, kind: str) -> HttpResponse
     if request.method == "GET" and by.role == Role.ORGANISER:
         for holder, (_record, drafts) in zip(holders, handed, strict=True):
             keep_printed(holder, drafts, by)
+    if request.method == "GET":
+        note_download(*(record.copy for record in records if record.copy))
     return response
+
+
+def _can_be_joined(plan: Plan, kind: str, handed: list[tuple[Record, list[Draft]]]) -> bool:
+    """Return whether all are in the standard template. A kept copy may be in one that the office has given up since."""
+    if not all(drafts or record.copy for record, drafts in handed):
+        return False
+    if not plan.is_about_deputies:
+        return True
+    if any(record.copy for record, _drafts in handed):
+        return not plan.congress.templates.filter(kind=kind).exists()
+    return own_template(plan.congress, kind) is None
 
 
 def _entries(by: Membership, plan: Plan, kind: str, codes: list[str], days: dict[str, date | None]) -> Iterator[Entry]:

@@ -28,6 +28,7 @@ from evaluation.base.roster.actions.congress import set_office
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.archive.actions import issue_letter as issue_letter_actions
+from evaluation.cycle.archive.actions.copies import compare_copies
 from evaluation.cycle.archive.comparing.outdated import outdated_among
 from evaluation.cycle.archive.comparing.uploads import warnings_of
 from evaluation.cycle.archive.filing.dating import meeting_told_of
@@ -46,7 +47,7 @@ from evaluation.cycle.archive.letters.issuing import (
     stale_record,
 )
 from evaluation.cycle.archive.letters.outgoing import SHEET, WITHOUT_PLAN, find_letter
-from evaluation.cycle.archive.models import Letter, LetterNumber, Paper, UpwardReport
+from evaluation.cycle.archive.models import KeptCopy, Letter, LetterNumber, Paper, UpwardReport
 from evaluation.cycle.archive.papers.addressee import addressee_of
 from evaluation.cycle.archive.readers import check_issuing
 from evaluation.cycle.archive.style.templating import render_own
@@ -130,6 +131,15 @@ def _draft(request: MemberRequest, code: str, key: str, transition: Transition[C
     return Draft(code, plan, entry, begun)
 
 
+def _outdated_copies(draft: Draft) -> list[KeptCopy]:
+    """Return the copy of this letter that was sent or made final, if the facts now say something else."""
+    if draft.plan:
+        return outdated_among(draft.plan, afresh=True, key=draft.entry.key, is_sent=True)
+    sent = draft.letter.congress.copies_kept.filter(key=draft.entry.key, is_sent=True, is_replaced=False)
+    compare_copies(sent)
+    return list(sent.exclude(outdated_digest=""))
+
+
 def _keep_addressee(draft: Draft, addressee: object, by: Membership) -> None:
     """It is asked once: from now on it stands in the office's settings."""
     if addressee and draft.plan:
@@ -158,8 +168,7 @@ def letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
             form = IssueForm(instance=draft.letter, initial=initial, asks=draft.lacks_addressee, form=draft.form)
             vars(form)["_words"] = decides_on(forms.Form(), draft.entry.title, *draft.words())
             remember(request, form)
-        sent = outdated_among(draft.plan, afresh=True, key=key, is_sent=True) if draft.plan else []
-        outdated = readable_copies(request.membership, sent)
+        outdated = readable_copies(request.membership, _outdated_copies(draft))
         return render(request, "archive/letter.html", {**draft.page(), "form": form, "outdated": outdated})
 
     def save(*, by: Membership, **cleaned: str | date | None) -> None:

@@ -1,4 +1,4 @@
-"""Views of the papers of a year: each as a Word file or PDF, made anew from the present facts; the kit of a meeting."""
+"""Views of the papers of a year: each as a Word file or PDF; the kit of a meeting."""
 
 from collections.abc import Iterable
 from itertools import groupby
@@ -19,7 +19,8 @@ from evaluation.base.roster.accounts.audiences import MAKE_PAPERS
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
-from evaluation.cycle.archive.actions.copies import keep_printed
+from evaluation.cycle.archive.actions.copies import keep_printed, note_download
+from evaluation.cycle.archive.actions.final_copies import keep_final_papers
 from evaluation.cycle.archive.actions.seal_bundle import ask_for_kit
 from evaluation.cycle.archive.catalogue import deputies_of, of_deputy, of_meeting, of_plan
 from evaluation.cycle.archive.comparing.outdated import outdated_among
@@ -134,7 +135,7 @@ def _facts(by: Membership, plan: Plan, entries: Iterable[Entry]) -> dict[str, ob
 
 @require_safe
 def paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
-    """One paper: its final version if it has one. `?as=draft`: from the present facts, to be edited.
+    """One paper: its final version or kept copy if it has one. `?as=draft`: from the present facts, to be edited.
 
     What the office downloads otherwise is kept as printed; a leader only reads it.
     `?as=pdf`: through LibreOffice, which is never given an upload. Raises LibreOfficeMissing where it is missing.
@@ -146,12 +147,16 @@ def paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
         raise Http404
     drafts: list[Draft] = []
     if wanted == "draft":
-        name, data, uploaded = scheme_of(plan, entry) or Record(*draft_of(by.congress, plan, entry))
+        record = scheme_of(plan, entry) or Record(*draft_of(by.congress, plan, entry))
     else:
-        (name, data, uploaded), drafts = hand_out(by.congress, plan, entry)
+        keep_final_papers(plan or by.congress, [key])
+        record, drafts = hand_out(by.congress, plan, entry)
+    name, data, uploaded, copy = record
     response = download(data, name, media_type(name)) if uploaded else send_word(data, name, pdf=wanted == "pdf")
     is_printed = request.method == "GET" and by.role == Role.ORGANISER and not (key == INDEX or key.startswith(SHEET))
-    if plan and drafts and is_printed:
+    if copy and request.method == "GET":
+        note_download(copy)
+    elif plan and drafts and is_printed:
         keep_printed(plan, drafts, by)
     elif plan and wanted == "draft" and is_printed:
         private_grades.note_given_out(plan, entry)

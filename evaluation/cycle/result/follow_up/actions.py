@@ -60,7 +60,15 @@ def publish_results(*, plan: Plan, day: date, way: str, by: Membership, previewe
         raise PreviewOutdated
     _check_day(day, waiting)
     waiting = _undisputed_on(day, waiting)
-    publication = Publication.objects.create(plan=plan, day=day, way=way.strip().rstrip("。"), by=by)
+    taken = set(plan.publications.values_list("number", flat=True))
+    publication = Publication.objects.create(
+        plan=plan,
+        day=day,
+        way=way.strip().rstrip("。"),
+        by=by,
+        number=min(set(range(1, len(taken) + 2)) - taken),
+        assessments=[result.assessment_id for result in waiting],
+    )
     Result.objects.filter(pk__in=[result.pk for result in waiting]).update(publication=publication)
     return Logged(publication, {"results": len(waiting), "day": day.isoformat()})
 

@@ -5,7 +5,8 @@ from functools import partial
 
 from documents.facts.appraisal import Choice, CommendationNotice
 from evaluation.base.roster.models import Mandate
-from evaluation.cycle.archive.hooks import OUTSTANDING_DEPUTIES
+from evaluation.cycle.archive.hooks import FINAL_STEPS, OUTSTANDING_DEPUTIES
+from evaluation.cycle.archive.keeping.final_step import FinalStep, FinalSteps, step_name, was_downloaded
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import level_word, round_of
 from evaluation.cycle.plan.papers.registry import Entry, plan_papers
@@ -38,6 +39,20 @@ def choice_of(plan: Plan) -> Choice | None:
 def _notice(plan: Plan) -> Iterator[Entry]:
     if choice := choice_of(plan):
         yield Entry(PAPER_KEY, "commendation", "", partial(commendation_notice, plan, choice))
+
+
+def choice_name(commendation: Commendation | None) -> str:
+    """Return a name that changes whenever another choice is recorded."""
+    if commendation is None:
+        return ""
+    chosen = sorted(commendation.mandates.values_list("pk", flat=True))
+    return step_name(commendation.decided_by, commendation.decided_on, chosen)
+
+
+@FINAL_STEPS.register
+def _final_notice(plan: Plan) -> FinalSteps:
+    commendation = commendation_of(plan.congress_id, plan.year, plan.term_id) if plan.is_year else None
+    return {PAPER_KEY: FinalStep(choice_name(commendation), was_downloaded)} if commendation else {}
 
 
 def commendation_notice(plan: Plan, choice: Choice) -> CommendationNotice:

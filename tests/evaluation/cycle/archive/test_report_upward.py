@@ -16,6 +16,8 @@ from evaluation.cycle.archive.actions.filing import file_papers
 from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.bundles.contents import bundle_entries
 from evaluation.cycle.archive.catalogue import find
+from evaluation.cycle.archive.comparing.outdated import compare_copy
+from evaluation.cycle.archive.models import KeptCopy
 from evaluation.cycle.archive.papers.year import presidium_report, result_bulletin
 from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.meeting.models import AgendaItem, Meeting, Remark
@@ -150,7 +152,7 @@ def test_the_bulletin_of_each_publication_stays_in_the_archive(finished, people,
     clerk.get(address)
     if is_taken_back:
         take_back_publication(publication=Publication.objects.get(), by=people.insider)
-    late = make_assessment(finished.plan, people.other_mandate)
+    late = make_assessment(finished.plan, people.leader_mandate)
     finished.plan.on_paper = dict.fromkeys((Stage.DRAFTING, Stage.REVIEW), str(timezone.localdate()))
     finished.plan.save()
     refresh(Assessment, [late.pk])
@@ -159,16 +161,13 @@ def test_the_bulletin_of_each_publication_stays_in_the_archive(finished, people,
     clerk.get(address)
     sealed = files_in(seal_bundle(plan=finished.plan, by=people.insider))
     assert len([name for name in sealed if "通报" in name and name.endswith(".docx")]) == filed
-    assert sealed["归档目录.csv"].decode().count("前次公布时的印件") == filed - 1
+    assert [copy.changes for copy in map(compare_copy, KeptCopy.objects.filter(is_replaced=False)) if copy] == []
 
 
-def test_sealing_asks_for_the_bulletin_of_a_publication_until_it_is_downloaded(finished, people, signed_in):
-    clerk, page = signed_in(people.insider), reverse("seal_bundle", args=[finished.plan.code])
-    address = reverse("paper", args=[finished.plan.code, "bulletin"])
-    assert address not in clerk.get(page).text
+def test_a_bulletin_that_nobody_downloaded_is_sealed(finished, people):
     published(finished, people)
-    assert f'<a href="{address}">测评结果通报</a>' in clerk.get(page).text
-    assert (clerk.get(address).status_code, address in clerk.get(page).text) == (200, False)
+    sealed = files_in(seal_bundle(plan=finished.plan, by=people.insider))
+    assert len([name for name in sealed if "通报" in name and name.endswith(".docx")]) == 1
 
 
 @pytest.mark.parametrize(

@@ -105,7 +105,7 @@ def test_a_tally_of_a_finished_meeting_is_corrected_in_a_bundle_that_differs(
     before, after = files_of(first), files_of(correct_bundle(bundle=first, reason="票数录错", by=by))
     assert first.sha256.encode() in after["manifest.json"]
     assert before["测评结果.csv"] != after["测评结果.csv"]
-    assert ("录错" in text_of(before, "报告单"), "录错" in text_of(after, "报告单")) == (False, True)
+    assert ("录错" in text_of(before, "报告单"), "录错" in text_of(after, "（第2版）")) == (False, True)
     assert asked("archive.seal_correction") == 0
 
 
@@ -234,8 +234,11 @@ def test_a_name_is_corrected_after_sealing_and_the_minutes_are_closed(clerk, mee
     assert {link: status for link in links if (status := clerk.get(link).status_code) >= 400} == {}
     assert "存入发言记录" not in clerk.get(minutes, {"about": 1}).text
     confirming(clerk, reverse("correct_name", args=[meeting.code]), {"was": "石晚晴", "now": "石晚青"})
+    sheet = KeptCopy.objects.get(kind="result_sheet")
+    assert reverse("kept_copy", args=[sheet.code]) in clerk.get(reverse("archive", args=[meeting.plan.code])).text
+    clerk.post(reverse("correct_copy", args=[sheet.code]))
     correction = correct_bundle(bundle=Bundle.objects.get(), reason="姓名录错", by=people.insider)
-    assert "石晚青" in text_of(files_of(correction), "报告单")
+    assert "石晚青" in text_of(files_of(correction), "（第2版）")
 
 
 def test_an_outdated_print_of_an_earlier_release_gets_its_present_text(clerk, meeting, people):
@@ -245,4 +248,4 @@ def test_an_outdated_print_of_an_earlier_release_gets_its_present_text(clerk, me
     Paper.objects.update(edition="earlier")
     Bundle.objects.update(changed_by=[])  # as after a correction that lacked it
     file_papers(plan=Plan.objects.get(), by=people.insider, pdf=False)
-    assert [paper.kind for paper in pending_papers(meeting.plan)] == ["result_bulletin"]
+    assert [paper.kind for paper in pending_papers(meeting.plan)] == ["result_sheet", "result_bulletin"]

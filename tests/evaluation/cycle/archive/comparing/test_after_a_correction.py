@@ -80,6 +80,6 @@ def test_prints_that_bear_the_former_day_are_pointed_out(about, people, signed_i
         assert not outdated_among(plan)
         _correct(about, by, held_on=days_ago(21))
     assert {copy.kind for copy in outdated_among(plan)} == kinds
-    assert [row.note for row in archive_index(plan).rows] == ["印出后情况有变"] * 2
+    assert [row.note for row in archive_index(plan).rows if "报告单" not in row.file_name] == ["印出后情况有变"] * 2
     _correct(about, by)
     assert not outdated_among(plan)

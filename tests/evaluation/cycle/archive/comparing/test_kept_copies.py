@@ -189,7 +189,7 @@ def test_a_report_that_was_sent_is_to_do_until_the_office_gives_a_reason(clerk, 
     run_comparisons()
     assert not asked()
     correct(clerk, meeting, 9)
-    copy = KeptCopy.objects.get(is_sent=True)
+    copy = KeptCopy.objects.get(key="upward")
     address = reverse("kept_copy", args=[copy.code])
     pages = [reverse(name, args=[meeting.plan.code]) for name in ("archive", "seal_bundle", "list_papers")]
     pages += [
@@ -232,7 +232,7 @@ def test_a_report_that_is_sent_again_leaves_the_first_in_the_archive(clerk, meet
     report_upward(plan=Plan.objects.get(), by=people.insider, addressee="临江区人大常委会")
     correct(clerk, meeting, 9)
     address = f"{reverse('correct_upward', args=[meeting.plan.code])}?correct=1"
-    assert address in clerk.get(reverse("kept_copy", args=[KeptCopy.objects.get().code])).text
+    assert address in clerk.get(reverse("kept_copy", args=[KeptCopy.objects.get(key="upward").code])).text
     confirming(clerk, address, as_shown(clerk.get(address).context["form"]))
     assert not asked()
     assert remarks(sealed(people.insider)[1], "情况的报告") == ["", "已另报更正件"]
@@ -249,11 +249,20 @@ def test_a_report_that_is_only_filed_anew_is_archived_once(clerk, meeting, peopl
 
 def test_an_outdated_print_is_sealed_beside_the_present_text(clerk, meeting, people):
     count(clerk, meeting)
+    paper(clerk, meeting, "meeting_record")
+    correct(clerk, meeting, 9)
+    texts, index = sealed(people.insider)
+    assert len(set(named(texts, "会议记录"))) == 2
+    assert remarks(index, "记录") == ["印出后情况有变", "归档时据变动后的记录补制"]
+
+
+def test_a_corrected_result_sheet_names_the_first_and_is_sealed_beside_it(clerk, meeting, people):
+    count(clerk, meeting)
     paper(clerk, meeting, "result_sheet")
     correct(clerk, meeting, 9)
     texts, index = sealed(people.insider)
-    assert len(set(named(texts, "测评结果报告单"))) == 2
-    assert remarks(index, "报告单") == ["印出后情况有变", "归档时据变动后的记录补制"]
+    assert sorted(text.startswith("更正件：替代") for text in named(texts, "测评结果报告单")) == [False, True]
+    assert remarks(index, "报告单") == ["", "已另有更正件"]
 
 
 @pytest.mark.parametrize("corrected_before", [False, True])
@@ -262,7 +271,7 @@ def test_another_releases_wording_is_no_change_of_facts(clerk, meeting, people, 
     issue(people.insider)
     key = f"meeting_record-{meeting.code}"
     upload_final(congress=people.town, plan=meeting.plan, key=key, files=[("a.pdf", b"%PDF-1")], by=people.insider)
-    paper(clerk, meeting, "result_sheet")
+    paper(clerk, meeting, "meeting_summary")
     KeptCopy.objects.filter(is_sent=True).delete()  # it kept none
     KeptCopy.objects.update(edition="earlier", lines=["旧版措辞"])
     FinalVersion.objects.update(edition="", draft_lines=["旧版措辞"])
@@ -282,7 +291,7 @@ def test_another_releases_wording_is_no_change_of_facts(clerk, meeting, people, 
     ("corrected", "expected"),
     [
         (False, ["以定稿为准", "定稿"]),
-        (True, ["印出后情况有变，以定稿为准", "定稿", "归档时据变动后的记录补制"]),
+        (True, ["以定稿为准", "定稿", "已另有更正件"]),
     ],
 )
 def test_a_print_beside_a_final_version_is_marked(clerk, meeting, people, corrected, expected):
@@ -295,7 +304,7 @@ def test_a_print_beside_a_final_version_is_marked(clerk, meeting, people, correc
     texts, index = sealed(by)
     assert remarks(index, "报告单") == expected
     assert len(set(named(texts, "测评结果报告单"))) == 1 + corrected
-    assert ["20票" in text for text in named(texts, "（旧稿）")] == [True] * corrected
+    assert ["20票" in text for text in named(texts, "（第2版）")] == [False] * corrected
 
 
 def test_a_print_of_an_earlier_release_outlasts_a_new_download(clerk, meeting):

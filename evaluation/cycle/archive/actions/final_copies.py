@@ -1,0 +1,157 @@
+"""Keeping a paper once its subject is final, releasing it when that step is taken back, and correcting it."""
+
+from collections.abc import Collection
+
+from django.db.models import QuerySet
+
+from documents.finals import lines_of_draft
+from documents.layout.marking import with_mark
+from documents.rollback import atomic_with_files
+from evaluation.base.core import todos
+from evaluation.base.core.transitions import Logged, action
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.cycle.archive.actions.copies import add_copy, compare_copies, drop_unused, store_draft
+from evaluation.cycle.archive.actions.storing import free_name
+from evaluation.cycle.archive.bundles.of_record import papers_in, place_for, place_of
+from evaluation.cycle.archive.comparing.names import names_in
+from evaluation.cycle.archive.comparing.outdated import compare_copy, digest_of, entry_of
+from evaluation.cycle.archive.errors import ChangedAgain, NotOutdated
+from evaluation.cycle.archive.filing.finals import lines_of
+from evaluation.cycle.archive.filing.register import content_of, filed_papers, lock_holder
+from evaluation.cycle.archive.filing.use import holder_of
+from evaluation.cycle.archive.keeping.final_step import FinalStep
+from evaluation.cycle.archive.keeping.steps import final_steps
+from evaluation.cycle.archive.letters.issuing import Draft, correction_mark, make_draft
+from evaluation.cycle.archive.letters.outgoing import find_paper
+from evaluation.cycle.archive.models import OF_A_FINAL, Holder, KeptCopy, congress_of, plan_of_holder
+from evaluation.cycle.archive.queries import is_sealed
+from evaluation.cycle.archive.readers import check_replacing
+from evaluation.cycle.archive.transitions import CORRECT_COPY, OUT
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.papers.registry import Entry
+
+
+def keep_final_papers(holder: Holder, keys: Collection[str] | None = None) -> None:
+    """Give each final step its copy, and release each copy whose step is gone. `keys`: only for these papers.
+
+    Each paper has a transaction of its own.
+    """
+    if isinstance(holder, Plan):
+        if holder.state not in OUT:
+            return
+        if holder_of(holder) != holder:
+            keep_final_papers(holder_of(holder), keys)
+    steps = final_steps(holder)
+    kept = dict(holder.copies_kept.filter(is_sent=True, is_replaced=False).values_list("key", "final_step"))
+    for key in steps | kept:
+        is_issued = kept.get(key) == ""
+        wanted = steps[key].name if key in steps else None
+        if (keys is None or key in keys) and not is_issued and kept.get(key) != wanted:
+            with atomic_with_files():
+                _follow_step(lock_holder(holder), key, steps.get(key))
+
+
+def _follow_step(holder: Holder, key: str, step: FinalStep | None) -> None:
+    standing = holder.copies_kept.filter(key=key, is_sent=True, is_replaced=False).select_related("paper").first()
+    if standing and standing.final_step in {"", step and step.name}:
+        return  # somebody else was quicker
+    entry = find_paper(congress_of(holder), plan_of_holder(holder), key) if step else None
+    if standing is None and step and entry:
+        standing = _adopt_sealed(holder, entry, step)
+        if standing and not step.corrects(standing):
+            return
+    if standing and step and step.corrects(standing):
+        _set_aside(standing)
+    elif standing:
+        _release(standing)
+    if step and entry:
+        _keep(holder, entry, step, system_membership(congress_of(holder)))
+
+
+def _adopt_sealed(holder: Holder, entry: Entry, step: FinalStep) -> KeptCopy | None:
+    """Make the copy from the file in the bundle, if a release that kept none sealed this paper."""
+    if not (isinstance(holder, Plan) and is_sealed(holder)):
+        return None
+    filed = filed_papers(holder, kind=entry.kind, assessment=entry.assessment, meeting_code=entry.meeting_code)
+    made = (paper for paper in papers_in(filed) if paper.file_name.endswith(".docx") and not paper.uploaded)
+    sealed = [paper for paper in made if place_of(paper) == place_for(entry) and not paper.pending]
+    if not sealed or hasattr(sealed[-1], "letter") or sealed[-1].copies.exclude(final_step="").exists():
+        return None
+    paper, prints = sealed[-1], _prints(holder, entry.key)
+    copy = prints.filter(paper=paper).last()
+    if copy is None:
+        copy = add_copy(holder, entry, paper, lines_of_draft(content_of(paper)), paper.made_by)
+        copy.at, copy.edition = paper.made_at, ""  # the next comparison words its lines anew
+    return _make_final(holder, copy, step)
+
+
+def _prints(holder: Holder, key: str) -> QuerySet[KeptCopy]:
+    copies = holder.copies_kept.filter(key=key, is_sent=False, is_replaced=False, is_form=False)
+    return copies.exclude(OF_A_FINAL).select_related("paper")
+
+
+def _keep(holder: Holder, entry: Entry, step: FinalStep, by: Membership) -> KeptCopy:
+    """Keep the print that went out, or else the paper as the facts now give it."""
+    draft = make_draft(congress_of(holder), entry)
+    lines, printed = lines_of(draft.facts), _prints(holder, entry.key).last()
+    mark = correction_mark(holder, entry.key)
+    if printed and not mark and (step.takes_print or _says_the_same(printed, draft, lines)):
+        copy = _make_final(holder, printed, step)
+        compare_copies(holder.copies_kept.filter(pk=copy.pk))
+        return copy
+    _prints(holder, entry.key).update(is_replaced=True)
+    draft = draft._replace(data=with_mark(draft.data, mark)) if mark else draft
+    name = free_name(holder, entry, draft.name) if isinstance(holder, Plan) else draft.name
+    return _make_final(holder, add_copy(holder, entry, store_draft(holder, draft, name, by), lines, by), step)
+
+
+def _says_the_same(printed: KeptCopy, draft: Draft, lines: list[str]) -> bool:
+    is_dated_alike = printed.paper is not None and printed.paper.written_on == draft.facts.made_on
+    return is_dated_alike and digest_of(printed.lines) == digest_of(lines)
+
+
+def _make_final(holder: Holder, copy: KeptCopy, step: FinalStep) -> KeptCopy:
+    _prints(holder, copy.key).exclude(pk=copy.pk).update(is_replaced=True)
+    copy.is_sent, copy.final_step = True, step.name
+    copy.names = names_in(copy.lines, congress_of(holder))
+    copy.save()
+    todos.refresh(KeptCopy, [copy.pk])
+    return copy
+
+
+def _set_aside(copy: KeptCopy) -> None:
+    """Leave a copy on record as the one that a correction replaces."""
+    copy.is_replaced = True
+    copy.save(update_fields=["is_replaced"])
+    todos.refresh(KeptCopy, [copy.pk])
+
+
+def _release(copy: KeptCopy) -> None:
+    """Delete the copy of a step that was taken back. A plan's paper that was downloaded stays as a print."""
+    number, paper = copy.pk, copy.paper
+    if copy.plan_id and copy.downloaded_at:
+        copy.is_sent, copy.final_step, copy.names = False, "", {}
+        copy.accepted_digest, copy.accepted_because, copy.accepted_at, copy.accepted_by = "", "", None, None
+        copy.save()
+    else:
+        copy.delete()
+        if paper:
+            drop_unused(paper)
+    todos.refresh(KeptCopy, [number])
+
+
+@action(CORRECT_COPY)
+def correct_copy(*, copy: KeptCopy, by: Membership, seen: str = "") -> Logged[KeptCopy]:
+    """Replace a final paper by what the facts now say, marked as its correction. The first stays on record.
+
+    `seen`: the digest of the text that the office compared. Raises NotOutdated, ChangedAgain, OwnCase.
+    """
+    entry, outdated = entry_of(copy), compare_copy(copy)
+    if entry is None or outdated is None:
+        raise NotOutdated
+    if seen and seen != outdated.digest:
+        raise ChangedAgain
+    check_replacing(by, copy.plan, entry)
+    _set_aside(copy)
+    return Logged(_keep(copy.holder, entry, FinalStep(copy.final_step), by), {"kind": copy.kind})

@@ -1,0 +1,1 @@
+"""Which papers are final, and so are read from their kept copies."""

@@ -1,0 +1,42 @@
+"""The step that makes a paper final, and how a later app tells the archive of its own."""
+
+import hashlib
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass
+
+from evaluation.base.roster.models import Congress
+from evaluation.cycle.archive.models import KeptCopy
+
+
+@dataclass(frozen=True, slots=True)
+class FinalStep:
+    """What made a paper final. Its copy stands as long as the records give a step with this name.
+
+    `corrects`: whether the copy of an earlier step stays on record, and the new copy is marked as its correction.
+    `takes_print`: the step was done with the paper that the office had printed, whatever the facts say by now.
+    """
+
+    name: str
+    corrects: Callable[[KeptCopy], bool] = lambda _copy: False
+    takes_print: bool = False
+
+
+FinalSteps = Mapping[str, FinalStep]  # by the key of the paper
+
+
+@dataclass(frozen=True, slots=True)
+class FinalPapers:
+    """One kind of `OFFICE_PAPERS` that is kept: its final steps, and the actions that take or undo them."""
+
+    steps: Callable[[Congress], FinalSteps] = lambda _congress: {}
+    after: Collection[str] = ()
+
+
+def step_name(*facts: object) -> str:
+    """Return a name that changes whenever one of these facts does."""
+    return hashlib.sha256("|".join(map(str, facts)).encode()).hexdigest()[:16]
+
+
+def was_downloaded(copy: KeptCopy) -> bool:
+    """Return whether anybody can have the copy in hand."""
+    return copy.downloaded_at is not None

@@ -360,6 +360,7 @@ class Letter(models.Model):
     number = models.OneToOneField(LetterNumber, models.PROTECT, null=True, blank=True, related_name="letter")
     paper = models.OneToOneField(Paper, models.SET_NULL, null=True, blank=True, related_name="letter")
     withdrawn_because = models.CharField(_("Reason"), max_length=200, blank=True)
+    listed = models.JSONField(null=True, blank=True)  # the keys of `FinalPapers.rows`, noted when it is issued
 
     class Meta:
         ordering = ["pk"]

@@ -1,7 +1,7 @@
 """The credentials committee's report and the 公告, for one mandate or for all that changed between two meetings."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
@@ -30,6 +30,12 @@ IN_THE_ROSTER = {
     "调离": TRANSFERRED,
     "迁出": MOVED,
 }
+LEFT, POST, CAME = "left", "post", "came"  # issued letters store these words in the keys of their rows
+
+
+def row_key(change: str, mandate: Mandate) -> str:
+    """Return the key under which a notice lists this change of a mandate."""
+    return f"{change}-{mandate.pk}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +48,7 @@ class Changes:
     departed: Sequence[tuple[Mandate, ExitCase | None]]
     by_elected: Sequence[Mandate] = ()
     remaining: int | None = None
-    chairs: Sequence[Departure] = ()
+    chairs: Sequence[tuple[Mandate, ExitCase | None]] = ()
     counted_on: date | None = None  # of `remaining`, if that is not `day`
 
     @property
@@ -53,14 +59,26 @@ class Changes:
         """
         if self.congress.level != Level.TOWN or not self.departed:
             return [self]
-        chairs = [gone for each in self.departed if (gone := _departure(*each, is_public=True)).post]
+        chairs = [each for each in self.departed if _departure(*each, is_public=True).post]
         remaining = self.remaining if self.by_elected else None
         of_presidium = [replace(self, departed=(), chairs=chairs, remaining=remaining)]
         return [replace(self, by_elected=()), *of_presidium * bool(chairs or self.by_elected)]
 
     @property
-    def names(self) -> list[str]:
-        return [mandate.deputy.name for mandate in (*(left for left, _case in self.departed), *self.by_elected)]
+    def rows(self) -> dict[str, str]:
+        """Return the key of each change, with its deputy's name."""
+        changed = [(LEFT, mandate) for mandate, _case in self.departed]
+        changed += [(POST, mandate) for mandate, _case in self.chairs]
+        changed += [(CAME, mandate) for mandate in self.by_elected]
+        return {row_key(change, mandate): mandate.deputy.name for change, mandate in changed}
+
+    def only(self, rows: Collection[str]) -> "Changes":
+        """Return the changes that have one of these keys."""
+        departed = [each for each in self.departed if row_key(LEFT, each[0]) in rows]
+        chairs = [each for each in self.chairs if row_key(POST, each[0]) in rows]
+        by_elected = [mandate for mandate in self.by_elected if row_key(CAME, mandate) in rows]
+        remaining = self.remaining if departed or by_elected else None
+        return replace(self, departed=departed, chairs=chairs, by_elected=by_elected, remaining=remaining)
 
     @property
     def announcing(self) -> Office:
@@ -75,9 +93,8 @@ class Changes:
         return CredentialsReport(**self._told(is_public=False), round=examining, addressee=office.issuer)
 
     def notice(self, meeting: str = "") -> TerminationNotice:
-        return TerminationNotice(
-            **self._told(is_public=True), round=self.announcing, meeting=meeting, chairs=tuple(self.chairs)
-        )
+        chairs = tuple(_departure(*each, is_public=True) for each in self.chairs)
+        return TerminationNotice(**self._told(is_public=True), round=self.announcing, meeting=meeting, chairs=chairs)
 
     def _told(self, *, is_public: bool) -> dict[str, Any]:
         departures = [_departure(*each, is_public=is_public) for each in self.departed]

@@ -230,5 +230,7 @@ class TeamsForm(forms.Form):
 
 
 class PeriodForm(forms.Form):
-    first = DayField(label=_("Changes since"), help_text=_("The day after the last notice, for example."))
+    first = DayField(
+        label=_("Changes since"), help_text=_("Change it only to leave out what was announced outside this system.")
+    )
     last = DayField(label=_("Date of the notice"))

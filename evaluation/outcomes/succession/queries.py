@@ -1,11 +1,9 @@
 """Who reads an exit case, and which seats are vacant."""
 
-from datetime import date
-
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from evaluation.base.core.transitions import NOBODY
-from evaluation.base.roster.models import Congress, Mandate, Membership
+from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.seats.holding import TERM_ENDED
 from evaluation.base.roster.states import Role
@@ -46,18 +44,3 @@ def vacancies(congress_id: int) -> QuerySet[Mandate]:
 def by_elections(congress_id: int) -> QuerySet[ByElection]:
     held = ByElection.objects.filter(vacancy__term__congress=congress_id)
     return held.select_related("vacancy__deputy", "vacancy__constituency", "vacancy__term", "successor__deputy")
-
-
-def recent_changes_since(congress: Congress, until: date) -> date:
-    """The first day of the year in which one of the congress's own deputies last left early or was by-elected.
-
-    It is earlier if a seat that was filled in that year fell vacant before.
-    """
-    vacated = Mandate.objects.filter(VACATED, term__congress=congress, level=congress.level, ended_on__lte=until)
-    seats = [
-        (left, filled if filled and filled <= until else left)
-        for left, filled in vacated.values_list("ended_on", "filled_by__elected_on")
-        if left
-    ]
-    new_year = max((last for _left, last in seats), default=until).replace(month=1, day=1)
-    return min([new_year, *(left for left, last in seats if last >= new_year)])

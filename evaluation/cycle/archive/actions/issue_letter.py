@@ -96,6 +96,8 @@ def issue_letter(
         name = free_name(plan, entry, entry.file_name(facts)) if plan else entry.file_name(facts)
         issued = [store(kind=entry.kind, file_name=name, data=render_own(congress, paper))]
     letter.paper = issued[0]
+    if entry.kind in FINAL_OFFICE_PAPERS:
+        letter.listed = list(FINAL_OFFICE_PAPERS[entry.kind].rows(congress, key))
     letter.save()
     if holder:
         keep_sent(holder, entry, issued[0], by)

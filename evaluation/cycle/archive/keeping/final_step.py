@@ -26,10 +26,14 @@ FinalSteps = Mapping[str, FinalStep]  # by the key of the paper
 
 @dataclass(frozen=True, slots=True)
 class FinalPapers:
-    """One kind of `OFFICE_PAPERS` that is kept: its final steps, and the actions that take or undo them."""
+    """One kind of `OFFICE_PAPERS` that is kept: its final steps, and the actions that take or undo them.
+
+    `rows`: for a letter that lists what no earlier one has. Given its key, it returns the key and name of each row.
+    """
 
     steps: Callable[[Congress], FinalSteps] = lambda _congress: {}
     after: Collection[str] = ()
+    rows: Callable[[Congress, str], Mapping[str, str]] = lambda _congress, _key: {}
 
 
 def step_name(*facts: object) -> str:

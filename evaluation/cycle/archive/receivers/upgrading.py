@@ -3,7 +3,7 @@
 import logging
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, cast
 
 from django.db import DEFAULT_DB_ALIAS, connection, transaction
 from django.db.models import Q
@@ -71,7 +71,10 @@ def follow_release() -> None:
     finals = FinalVersion.objects.filter(Q(plan=None) | Q(plan__state__in=OPEN), withdrawn_because="")
     for final in finals.exclude(edition=edition()).select_related("congress", "plan"):
         _follow_final(final)
-    compared = Q(plan__state__in=OPEN) | Q(plan=None, paper__kind__in=list(FINAL_OFFICE_PAPERS))
+    kinds = list(FINAL_OFFICE_PAPERS)
+    for letter in Letter.objects.filter(listed__isnull=True, withdrawn_because="", paper__kind__in=kinds):
+        _note_rows(letter)
+    compared = Q(plan__state__in=OPEN) | Q(plan=None, paper__kind__in=kinds)
     letters = Letter.objects.filter(compared, withdrawn_because="", paper__isnull=False, paper__copies=None)
     for letter in letters.select_related("congress", "plan__congress", "paper"):
         _adopt(letter.plan or letter.congress, letter.key, letter.paper)
@@ -123,6 +126,15 @@ def _follow_final(final: FinalVersion) -> None:
         pass
     final.edition = edition()
     final.save(update_fields=["draft_lines", "edition"])
+
+
+def _note_rows(letter: Letter) -> None:
+    """Note what a letter of an earlier release listed. A row that its text does not name was entered after it."""
+    paper = cast("Paper", letter.paper)
+    rows = FINAL_OFFICE_PAPERS[paper.kind].rows(letter.congress, letter.key)
+    text = "" if paper.uploaded else plain("".join(lines_of_draft(content_of(paper))))
+    letter.listed = [row for row, name in rows.items() if plain(name) in text] or list(rows)
+    letter.save(update_fields=["listed"])
 
 
 @transaction.atomic

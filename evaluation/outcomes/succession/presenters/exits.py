@@ -16,12 +16,14 @@ from evaluation.base.core.recording import recordings_of
 from evaluation.base.core.transitions import Transition, allowed_among
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.seats.holding import runs_on
+from evaluation.cycle.archive.models import Letter
 from evaluation.cycle.result.follow_up.queries import talks_visible_to
 from evaluation.cycle.result.models import Talk
 from evaluation.outcomes.succession import transitions
 from evaluation.outcomes.succession.actions import exits
 from evaluation.outcomes.succession.flags import Flag, flags_of
 from evaluation.outcomes.succession.grounds import Grounds
+from evaluation.outcomes.succession.listing import notice_of_departure
 from evaluation.outcomes.succession.models import ByElection, ExitCase, ExitStep
 from evaluation.outcomes.succession.papers import papers_of
 from evaluation.outcomes.succession.queries import of_others
@@ -100,6 +102,11 @@ class CasePage:
         """Of its 公告, once it has one."""
         papers = papers_of(self.case)
         return kind_of(papers.get("notice") or papers["termination"])
+
+    @property
+    def announced_in(self) -> Letter | None:
+        """Return the issued notice that lists the end of the mandate."""
+        return notice_of_departure(self.mandate)
 
     @property
     def has_left(self) -> bool:

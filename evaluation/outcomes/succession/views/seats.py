@@ -24,7 +24,7 @@ from evaluation.base.roster.seats.terms import term_before, term_on
 from evaluation.outcomes.succession import queries, transitions
 from evaluation.outcomes.succession.actions import seats
 from evaluation.outcomes.succession.forms import ByElectionForm, ChangeTermForm, PeriodForm, TeamsForm
-from evaluation.outcomes.succession.papers import changes_between
+from evaluation.outcomes.succession.listing import issued_notices, notices_between
 from evaluation.outcomes.succession.presenters.checklist import Checklist
 from evaluation.outcomes.succession.staffing import teams_of
 
@@ -98,30 +98,24 @@ def by_elections(request: MemberRequest) -> HttpResponse:
 @require_safe
 @only_who_may(transitions.BY_ELECT)
 def mandates_notice(request: MemberRequest) -> HttpResponse:
-    """The 公告 about all changes of a period, to read. `?paper=notice` or `report` downloads; `-2`: the second one."""
-    by = request.membership
-    form = PeriodForm(request.GET if "last" in request.GET else _proposed_period(request))
-    changes = (
-        changes_between(by.congress, **form.cleaned_data, cases=queries.visible_to(by)) if form.is_valid() else None
-    )
-    period = "{first:%Y%m%d}-{last:%Y%m%d}".format(**form.cleaned_data) if changes else ""
-    parts = dict(zip(("", "-2"), changes.parts, strict=False)) if changes else {}
+    """The 公告 about the changes that no issued one has listed, and those that were issued for the same days.
+
+    `?paper=notice` or `report` downloads; `notice-2` is the second one.
+    """
+    by, today = request.membership, timezone.localdate()
+    term = term_on(by.congress_id, today)
+    proposed = {"first": request.GET.get("first") or (term.started_on if term else today), "last": today}
+    form = PeriodForm(request.GET if "last" in request.GET else proposed)
+    notices = notices_between(by.congress, **form.cleaned_data, cases=queries.visible_to(by)) if form.is_valid() else []
+    shown = [(each, each.changes.notice()) for each in notices]
     asked = request.GET.get("paper", "")
-    suffix = "-2" * asked.endswith("-2")
-    if asked and suffix in parts:
-        notice = parts[suffix].notice()
-        paper = parts[suffix].report() if asked.startswith("report") and notice.follows_report else notice
-        return send_office_paper(request, by.congress, paper, period + suffix)
-    notices = [(part.notice(), suffix, period + suffix) for suffix, part in parts.items()]
-    context: dict[str, object] = {"form": form, "notices": notices, "names": changes.names if changes else []}
+    for each, notice in shown:
+        if asked in {f"notice{each.suffix}", f"report{each.suffix}"}:
+            paper = each.changes.report() if asked.startswith("report") and notice.follows_report else notice
+            return send_office_paper(request, by.congress, paper, each.reference)
+    context: dict[str, object] = {"form": form, "notices": shown, "issued": issued_notices(by.congress_id).reverse()}
     context |= _earlier_term(by.congress_id, **form.cleaned_data) if form.is_valid() else {}
     return render(request, "succession/mandates_notice.html", context, status=422 if form.errors else 200)
-
-
-def _proposed_period(request: MemberRequest) -> dict[str, object]:
-    today = timezone.localdate()
-    first = request.GET.get("first") or queries.recent_changes_since(request.membership.congress, today)
-    return {"first": first, "last": today}
 
 
 def _earlier_term(congress_id: int, first: date, last: date) -> dict[str, object]:

@@ -9,9 +9,11 @@ from django.urls import reverse
 
 from evaluation.base.core.recording import recording
 from evaluation.base.roster.actions.congress import open_term
-from evaluation.base.roster.actions.mandates import end_mandate
+from evaluation.base.roster.actions.mandates import add_deputy, end_mandate
 from evaluation.base.roster.models import Mandate, StandingMember
 from evaluation.base.roster.seats.holding import seated
+from evaluation.cycle.archive.models import KeptCopy, Letter
+from evaluation.cycle.archive.receivers.upgrading import follow_release
 from evaluation.outcomes.succession.actions import exits
 from evaluation.outcomes.succession.actions.seats import record_by_election
 from evaluation.outcomes.succession.models import ExitCase
@@ -119,13 +121,9 @@ def test_a_period_without_changes_says_so(changed):
     assert "请核对起止日期" in sign_in(changed.insider).get(reverse("mandates_notice"), asked).text
 
 
-def test_after_new_year_the_period_reaches_back_to_the_latest_change_and_its_vacancy(changed):
+def test_after_new_year_the_notice_still_has_all_changes_of_the_term(changed):
     with time_machine.travel("2027-01-14T10:00:00+08:00"):
-        clerk = sign_in(changed.insider)
-        assert "丁四、己六的代表资格终止" in clerk.get(reverse("mandates_notice")).text
-        vacancy = Mandate.objects.get(deputy__name="甲一")
-        record_by_election(mandate=vacancy, name="辛八", elected_on=date(2027, 1, 8), by=changed.insider)
-        assert clerk.get(reverse("mandates_notice")).context["form"].cleaned_data["first"] == vacancy.ended_on
+        assert _unlisted(changed) == {"甲一", "乙二", "丙三", "丁四", "戊五", "己六", "庚七"}
 
 
 def test_a_case_leads_to_a_notice_that_has_its_departure(changed):
@@ -177,13 +175,57 @@ def test_the_papers_of_one_case_give_the_day_of_their_count(changed):
         assert f"截至2026年9月1日，青禾镇第十五届人民代表大会实有代表{then}名。" in said
 
 
-def test_a_further_notice_says_whom_an_issued_one_has_named(changed):
+def _issue(people, reference, number=1):
+    sheet = {
+        "year": 2026,
+        "number": number,
+        "signed_by": "周明远",
+        "signed_on": "2026-12-20",
+        "printed_on": "2026-12-21",
+    }
+    address = reverse("issue_letter", args=["office", f"termination_notice-{reference}"])
+    assert sign_in(people.insider).post(address, sheet).status_code == 302
+
+
+def _unlisted(people):
+    notices = sign_in(people.insider).get(reverse("mandates_notice")).context["notices"]
+    return {name for each, _paper in notices if not each.letter for name in each.changes.rows.values()}
+
+
+def test_a_further_notice_leaves_out_what_an_issued_one_has_listed(changed):
     clerk, case = sign_in(changed.insider), reverse("exit_case", args=[ExitCase.objects.get().code])
-    assert "已见于" not in clerk.get(reverse("mandates_notice")).text + clerk.get(case).text
-    sheet = {"year": 2026, "number": 1, "signed_by": "周明远", "signed_on": "2026-12-20", "printed_on": "2026-12-21"}
-    clerk.post(reverse("issue_letter", args=["office", "termination_notice-20260715-20261220"]), sheet)
-    assert "丁四、己六已见于青禾镇人大公告2026年第1号" in clerk.get(reverse("mandates_notice")).text
+    assert "已见于" not in clerk.get(case).text
+    _issue(changed, "20260715-20261220")
+    assert _unlisted(changed) == {"甲一", "乙二", "丙三", "戊五", "庚七"}
     assert "己六已见于青禾镇人大公告2026年第1号" in clerk.get(case).text
+    clerk.post(reverse("withdraw_letter", args=["office", "termination_notice-20260715-20261220"]), {"reason": "有误"})
+    assert {"丁四", "己六"} <= _unlisted(changed)
+
+
+def test_the_notice_of_a_case_has_listed_its_departure(changed):
+    _issue(changed, ExitCase.objects.get().code)
+    assert _unlisted(changed) == {"甲一", "乙二", "丙三", "丁四", "戊五", "庚七"}
+
+
+def test_a_namesake_who_left_earlier_and_is_entered_later_gets_the_next_notice(changed):
+    _issue(changed, "20260301-20261220")
+    _issue(changed, "20260301-20261220-2", 2)
+    namesake = add_deputy(congress=changed.town, name="甲一", level="town", namesake=True, by=changed.insider)
+    end_mandate(mandate=namesake, ended_on=date(2026, 12, 26), reason="辞职", by=changed.insider)
+    end_mandate(mandate=changed.deputy_mandate, ended_on=date(2026, 4, 1), reason="调离", by=changed.insider)
+    assert _unlisted(changed) == {"甲一", "唐小溪", "戊五"}
+    further = text(changed, "notice-3")
+    assert ("唐小溪" in further, "丙三" in further, "唐小溪" in text(changed, "notice")) == (True, False, False)
+
+
+def test_the_upgrade_notes_whom_an_earlier_notice_named(changed):
+    _issue(changed, "20260301-20261220")
+    Letter.objects.update(listed=None)
+    KeptCopy.objects.all().delete()
+    end_mandate(mandate=changed.deputy_mandate, ended_on=date(2026, 4, 1), reason="调离", by=changed.insider)
+    follow_release()
+    assert _unlisted(changed) == {"唐小溪", "戊五", "庚七"}
+    assert KeptCopy.objects.get().paper == Letter.objects.get().paper
 
 
 def test_a_case_leads_to_the_notice_that_has_its_successor_too(changed):

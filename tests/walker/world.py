@@ -46,7 +46,7 @@ from evaluation.cycle.review.models import RecordedStep
 from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
 from evaluation.outcomes.appraisal.commending.actions import commend
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, Commendation, DeputyAppraisal
-from evaluation.outcomes.figures.models import OfficeReturn
+from evaluation.outcomes.figures.models import GivenTable, OfficeReturn
 from evaluation.outcomes.figures.returns.actions import release_return
 from evaluation.outcomes.figures.returns.contents import Contents
 from evaluation.outcomes.points import actions as points
@@ -151,6 +151,10 @@ class World(Cycle):
     @cached_property
     def outdated_final_copy(self) -> KeptCopy:
         return self._make_copy(is_sent=True, final_step="0", outdated_digest="0")
+
+    @cached_property
+    def given_table(self) -> GivenTable:
+        return self.people.term.given_tables.create()
 
     @cached_property
     def ticked_by_mistake(self) -> Assessment:

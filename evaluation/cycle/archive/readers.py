@@ -49,10 +49,18 @@ def may_read(by: Membership, plan: Plan | None, entry: Entry | KeptCopy) -> bool
 
 
 def _sums_own_result(by: Membership, entry: Entry | KeptCopy) -> bool:
+    if entry.kind == "term_sheet":
+        return has_own_untold_in(by, int(entry.key.split("-")[1]))
     if entry.kind != "county_report":
         return False
     own = own_untold(by).filter(assessment__plan__congress=by.congress_id)
     return own.exists() or HAS_RETURNED_RESULT.answer(by, int(entry.key.split("-")[1]))
+
+
+def has_own_untold_in(by: Membership, term: int) -> bool:
+    """Return whether the table of the term with this number has a result of which its reader has not been told."""
+    in_term = own_untold(by).filter(assessment__mandate__term__number=term)
+    return in_term.filter(assessment__plan__congress=by.congress_id).exists()
 
 
 def holds_own_returned(by: Membership, plan: Plan) -> bool:

@@ -19,6 +19,7 @@ class FiguresConfig(AppConfig):
         from evaluation.outcomes.figures.county import papers, report_upward  # noqa: PLC0415
         from evaluation.outcomes.figures.county import reversals as of_offices  # noqa: F401, PLC0415
         from evaluation.outcomes.figures.returns import own_deputies, returned_reports, reversals  # noqa: F401, PLC0415
+        from evaluation.outcomes.figures.term import reversals as of_terms  # noqa: F401, PLC0415
 
         GRADES_LEAVING.register(report_upward.grades_leaving)
         STATED_YEAR.register(report_upward.stated_year)

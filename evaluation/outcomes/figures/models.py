@@ -1,6 +1,6 @@
 from django.db import models
 
-from evaluation.base.roster.models import Congress
+from evaluation.base.roster.models import Congress, Term
 from evaluation.outcomes.figures.returns.models import (
     OfficeReturn,
     ReturnedDeputy,
@@ -10,7 +10,16 @@ from evaluation.outcomes.figures.returns.models import (
     SentTrace,
 )
 
-__all__ = ["OfficeReturn", "ReturnFile", "ReturnWay", "ReturnedDeputy", "ReturnsDue", "SentTrace", "StatedFigures"]
+__all__ = [
+    "GivenTable",
+    "OfficeReturn",
+    "ReturnFile",
+    "ReturnWay",
+    "ReturnedDeputy",
+    "ReturnsDue",
+    "SentTrace",
+    "StatedFigures",
+]
 
 
 class StatedFigures(models.Model):
@@ -26,3 +35,21 @@ class StatedFigures(models.Model):
 
     def __str__(self) -> str:
         return str(self.year)
+
+
+class GivenTable(models.Model):
+    """One time that the office issued a term's table or handed it over. The archive keeps the paper."""
+
+    term = models.ForeignKey(Term, models.PROTECT, related_name="given_tables")
+    entered_at = models.DateTimeField(auto_now_add=True)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.term)
+
+    @property
+    def reference(self) -> str:
+        """Return what follows the kind in the key of its paper."""
+        return f"{self.term.number}-{self.pk}"

@@ -8,6 +8,7 @@ from evaluation.outcomes.figures.term import views as term
 urlpatterns = [
     path("figures/", views.figures, name="figures"),
     path("term-table/", term.term_table, name="term_table"),
+    path("term-table/<int:number>/give/", term.give_table, name="give_table"),
     path("term-table/import/", term.import_reports, name="import_reports"),
     *returns.urlpatterns,
     *county.urlpatterns,

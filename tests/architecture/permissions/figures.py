@@ -7,6 +7,7 @@ TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
 figures            GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
 term_table         GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
+give_table         POST   302     404    404    404    404   404     404    404    404   | set    404   set    | in
 import_reports     GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 import_reports     POST   422     404    404    404    404   404     404    404    404   | 422    404   422    | in
 returns_in         GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
@@ -33,4 +34,5 @@ office_return      GET    200     404    404    404    404   404     404    200 
 
 def arguments(people):
     contents = Contents(people.town.name, 2026, meetings=1)
-    return {"office_return": {"code": release_return(sender=people.town, contents=contents, by=people.insider).code}}
+    released = release_return(sender=people.town, contents=contents, by=people.insider)
+    return {"office_return": {"code": released.code}, "give_table": {"number": people.term.number}}

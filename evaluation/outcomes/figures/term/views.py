@@ -1,20 +1,20 @@
 """The page of a term, with its Excel and Word files, and the upload of earlier reports."""
 
-from functools import reduce
+from functools import cached_property, reduce
 from operator import or_
 
+from django.contrib import messages
 from django.http import Http404, HttpResponse
-from django.shortcuts import render
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
-from documents.papers import file_name
 from documents.speaking import in_chinese
 from evaluation.base.core import papers
-from evaluation.base.core.hooks import RENDER_FOR_OFFICE
 from evaluation.base.core.tables import by_name, looked_for, render_list, word_filter
 from evaluation.base.core.views import answer, only_for, only_who_may
 from evaluation.base.core.wording import join_words
@@ -23,13 +23,16 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.seats.terms import term_on, terms_of
 from evaluation.base.roster.states import Role
 from evaluation.base.roster.views.table_imports import receive_table
+from evaluation.cycle.archive.readers import has_own_untold_in
 from evaluation.cycle.plan.transitions import TIE_NAMES
 from evaluation.outcomes.appraisal.forms.appraisals import TableFileForm
+from evaluation.outcomes.figures.models import GivenTable
+from evaluation.outcomes.figures.term import actions
 from evaluation.outcomes.figures.term.account import DeputyTerm, TermAccount
 from evaluation.outcomes.figures.term.importer import ReportsImporter
 from evaluation.outcomes.figures.term.papers import term_sheet
 from evaluation.outcomes.figures.term.tables import TermTable
-from evaluation.outcomes.figures.term.transitions import IMPORT_REPORTS
+from evaluation.outcomes.figures.term.transitions import GIVE_TABLE, IMPORT_REPORTS
 
 _SHOWN = {
     "": gettext_lazy("All deputies"),
@@ -82,6 +85,18 @@ class _Selection:
     def title(self) -> str:
         return _("Duty record of the term: “%(deputies)s”") % {"deputies": self.account.deputies}
 
+    @cached_property
+    def is_whole(self) -> bool:
+        """Return whether the table is not narrowed, and has nothing that is kept from its reader."""
+        account = self.account
+        return not (self.words or account.day or has_own_untold_in(account.reader, account.term.number))
+
+    @cached_property
+    def given(self) -> list[GivenTable]:
+        """Return the times that this table went out, the latest first."""
+        given = list(self.account.term.given_tables.reverse())
+        return given if given and self.is_whole else []
+
     def table(self) -> TermTable:
         title = self.title
         return TermTable(self.account, self.rows(), f"{title}（{self.words}）" if self.words else title)
@@ -123,8 +138,18 @@ def _send_paper(request: MemberRequest, selection: _Selection) -> HttpResponse:
         table = selection.table()
         table.order_by = selection.sort
         paper = term_sheet(selection.account, list(table.data), selection.words)
-    data = RENDER_FOR_OFFICE.answer(request.membership.congress, paper)
-    return papers.send_word(data, file_name(paper), pdf=request.GET["as"] == "pdf")
+    reference = selection.given[0].reference if selection.given else "draft"
+    return papers.send_office_paper(request, request.membership.congress, paper, reference)
+
+
+@require_POST
+@only_who_may(GIVE_TABLE)
+def give_table(request: MemberRequest, number: int) -> HttpResponse:
+    """Record that the table of a term was issued or handed over."""
+    term = get_object_or_404(request.membership.congress.terms, number=number)
+    actions.give_table(term=term, by=request.membership)
+    messages.success(request, _("Recorded. From now on the Word download of the whole table is this copy."))
+    return redirect(reverse("term_table", query={"term": number}))
 
 
 @require_http_methods(["GET", "POST"])

@@ -175,14 +175,8 @@ def test_the_papers_of_one_case_give_the_day_of_their_count(changed):
         assert f"截至2026年9月1日，青禾镇第十五届人民代表大会实有代表{then}名。" in said
 
 
-def _issue(people, reference, number=1):
-    sheet = {
-        "year": 2026,
-        "number": number,
-        "signed_by": "周明远",
-        "signed_on": "2026-12-20",
-        "printed_on": "2026-12-21",
-    }
+def _issue(people, reference):
+    sheet = {"year": 2026, "number": 1, "signed_by": "周明远", "signed_on": "2026-12-20", "printed_on": "2026-12-21"}
     address = reverse("issue_letter", args=["office", f"termination_notice-{reference}"])
     assert sign_in(people.insider).post(address, sheet).status_code == 302
 
@@ -209,7 +203,7 @@ def test_the_notice_of_a_case_has_listed_its_departure(changed):
 
 def test_a_namesake_who_left_earlier_and_is_entered_later_gets_the_next_notice(changed):
     _issue(changed, "20260301-20261220")
-    _issue(changed, "20260301-20261220-2", 2)
+    _issue(changed, "20260301-20261220-2")
     namesake = add_deputy(congress=changed.town, name="甲一", level="town", namesake=True, by=changed.insider)
     end_mandate(mandate=namesake, ended_on=date(2026, 12, 26), reason="辞职", by=changed.insider)
     end_mandate(mandate=changed.deputy_mandate, ended_on=date(2026, 4, 1), reason="调离", by=changed.insider)

@@ -13,6 +13,8 @@ from documents import zipping
 from documents.bundle import read_index
 from documents.finals import lines_of_draft
 from evaluation.base.core.models import Todo
+from evaluation.base.roster.actions.congress import set_office
+from evaluation.cycle.archive.actions.destroying import destroy_material
 from evaluation.cycle.archive.actions.filing import file_paper, file_papers
 from evaluation.cycle.archive.actions.final_versions import upload_final
 from evaluation.cycle.archive.actions.seal_bundle import correct_bundle, report_upward
@@ -21,6 +23,7 @@ from evaluation.cycle.archive.bundles.of_record import papers
 from evaluation.cycle.archive.errors import NothingToCorrect
 from evaluation.cycle.archive.filing.register import pending_papers
 from evaluation.cycle.archive.models import Bundle, KeptCopy, Paper
+from evaluation.cycle.archive.receivers.upgrading import follow_release
 from evaluation.cycle.plan.actions.editing import add_step
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.result.actions import answer_objection, raise_objection
@@ -249,3 +252,31 @@ def test_an_outdated_print_of_an_earlier_release_gets_its_present_text(clerk, me
     Bundle.objects.update(changed_by=[])  # as after a correction that lacked it
     file_papers(plan=Plan.objects.get(), by=people.insider, pdf=False)
     assert [paper.kind for paper in pending_papers(meeting.plan)] == ["result_sheet", "result_bulletin"]
+
+
+def _as_sealed_without_copies(people):
+    sealed(people.insider)
+    KeptCopy.objects.all().delete()
+    set_office(congress=people.town, issuer="松岚镇人大主席团", by=people.insider)
+
+
+def test_the_upgrade_takes_a_sealed_result_sheet_from_its_bundle(clerk, meeting, people):
+    _as_sealed_without_copies(people)
+    follow_release()
+    sheet = clerk.get(reverse("paper", args=[meeting.plan.code, f"result_sheet-{meeting.code}"])).content
+    assert sheet in files_of(Bundle.objects.get()).values()
+    assert (pending_papers(meeting.plan), asked("archive.correct_sent")) == ([], 0)
+
+
+def test_the_upgrade_brings_back_no_destroyed_paper(meeting, people):
+    _as_sealed_without_copies(people)
+    report_upward(plan=meeting.plan, by=people.insider)
+    plan = Plan.objects.get()
+    plan.parameters["retention"]["value"]["result"] = 3
+    plan.save()
+    with time_machine.travel(timezone.now() + timedelta(days=5 * 365)):
+        destroy_material(
+            plan=plan, retention_class="result", reason="期满", witness=people.presidium, by=people.insider
+        )
+        follow_release()
+    assert not Paper.objects.filter(kind="result_sheet").exists()

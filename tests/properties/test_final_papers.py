@@ -13,7 +13,7 @@ from django.utils import timezone
 from documents.statements.count import day_words
 from evaluation.base.roster.actions.congress import open_term, set_office
 from evaluation.base.roster.actions.mandates import add_deputy, end_mandate
-from evaluation.base.roster.models import Deputy, DeputyGroup, Mandate, PriorReport
+from evaluation.base.roster.models import DeputyGroup, Mandate, PriorReport
 from evaluation.cycle.archive.actions.issue_letter import issue_letter
 from evaluation.cycle.archive.comparing.outdated import compare_copy
 from evaluation.cycle.archive.models import KeptCopy
@@ -81,14 +81,13 @@ def resign_earlier(people):
 
 
 def rename(people):
-    set_office(congress=people.town, issuer="松岚镇人大主席团", by=people.insider)
+    set_office(congress=people.town, name="松岚镇人大", by=people.insider)
     DeputyGroup.objects.filter(pk=people.first_group.pk).update(name="松岚小组")
 
 
 def add_namesake(people):
-    name = people.deputy_mandate.deputy.name
-    add_deputy(congress=people.town, name=name, level="town", namesake=True, by=people.insider)
-    Deputy.objects.filter(pk=people.deputy_mandate.deputy_id).update(employer_title="东山村村民")
+    name, today = people.deputy_mandate.deputy.name, timezone.localdate()
+    add_deputy(congress=people.town, name=name, level="town", started_on=today, namesake=True, by=people.insider)
 
 
 def correct_a_file(people):
@@ -133,23 +132,24 @@ def test_each_kind_is_kept_before_anybody_downloads_it(addresses):
 
 @pytest.mark.parametrize("event", [rename, add_namesake])
 def test_a_new_name_asks_for_no_correction(people, addresses, event):
-    event(people)
+    with time_machine.travel(timezone.now() + timedelta(days=1)):
+        event(people)
     about_the_past = KeptCopy.objects.filter(is_replaced=False).exclude(kind="term_sheet")
     assert [copy.kind for copy in about_the_past if compare_copy(copy)] == []
 
 
 def test_a_changed_fact_is_shown_and_its_correction_names_the_first_paper(people, addresses):
-    first, clerk = downloads(people, addresses)["appraisal_bulletin"], sign_in(people.insider)
-    copy, name = KeptCopy.objects.get(kind="appraisal_bulletin", is_replaced=False), people.other_mandate.deputy.name
-    resign_earlier(people)
+    first, clerk = downloads(people, addresses)["term_sheet"], sign_in(people.insider)
+    copy = KeptCopy.objects.get(kind="term_sheet")
+    correct_a_file(people)
     shown = clerk.get(reverse("office_copy", args=[copy.key])).text
-    assert ("该文书确定后情况有变" in shown, name in shown) == (True, True)
+    assert ("该文书确定后情况有变" in shown, "不满意" in shown) == (True, True)
     seen = clerk.get(reverse("kept_copy", args=[copy.code])).context["outdated"].digest
     assert clerk.post(reverse("correct_copy", args=[copy.code]), {"seen": "another"}).status_code == 409
     assert clerk.post(reverse("correct_copy", args=[copy.code]), {"seen": seen}).status_code == 302
-    mark, *text = lines_of(clerk.get(addresses["appraisal_bulletin"]).getvalue())
-    assert mark == f"更正件：替代{day_words(timezone.localdate())}的《履职考核结果通报》"
-    assert name not in "".join(text)
+    mark, *text = lines_of(clerk.get(addresses["term_sheet"]).getvalue())
+    assert mark == f"更正件：替代{day_words(timezone.localdate())}的《届内履职一览表》"
+    assert "不满意" in "".join(text)
     assert clerk.get(reverse("kept_file", args=[copy.code])).getvalue() == first
     assert "该文书确定后情况有变" not in clerk.get(reverse("office_copy", args=[copy.key])).text
 

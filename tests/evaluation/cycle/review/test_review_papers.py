@@ -93,6 +93,9 @@ def test_a_letter_that_was_delivered_stays_of_record(insider, signed_in, setting
         record_step(assessment=about, step="letter", day=days_ago(8), by=insider)
     if then != "unchanged":
         write_letter(result=about.result, text="请加强管护。", by=insider)
+    if then == "reworded":
+        assert clerk.get(address).content == first
+        clerk.post(reverse("correct_copy", args=[plan.copies_kept.get(key=key).code]))
     if then == "issued":
         number = {"code": "青人发", "year": days_ago(0).year, "number": 1}
         sheet = {"signed_by": "尚书远", "signed_on": days_ago(0), "printed_on": days_ago(0)}
@@ -106,4 +109,4 @@ def test_a_letter_that_was_delivered_stays_of_record(insider, signed_in, setting
         files = files_in(seal_bundle(plan=plan, by=insider))
         assert {first, last} <= set(files.values())
         index = "".join(line for name, data in files.items() if name.endswith("目录.docx") for line in lines_of(data))
-        assert ("登记交办时的印件" in index, "更正件" in index) == (True, False)
+        assert "已另有更正件" in index

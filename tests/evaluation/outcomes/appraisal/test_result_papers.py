@@ -10,6 +10,7 @@ import pytest
 from django.urls import reverse
 
 from evaluation.base.roster.models import Deputy, Mandate
+from evaluation.cycle.archive.models import KeptCopy
 from evaluation.outcomes.appraisal.actions.appraising import (
     begin_appraisal,
     edit_scheme,
@@ -41,12 +42,18 @@ def paper(people, appraisal, kind):
     return "".join(lines_of(answer.content)) if answer.status_code == 200 else answer.status_code
 
 
+def as_if_finalised_so():
+    """The rows were set by hand, so the papers are kept anew from them."""
+    KeptCopy.objects.all().delete()
+
+
 def finalise(people, appraisal):
     """One deputy comes out best, and another needs a talk."""
     finalise_appraisal(appraisal=appraisal, by=people.insider)
     best, worst, *_others = appraisal.deputy_appraisals.all()
     appraisal.deputy_appraisals.filter(pk=best.pk).update(total=93.5, band="先进")
     appraisal.deputy_appraisals.filter(pk=worst.pk).update(total=17, band="不合格", talk=True)
+    as_if_finalised_so()
     return best.mandate.deputy.name, worst.mandate.deputy.name
 
 
@@ -94,6 +101,7 @@ def test_the_papers_give_no_weight_to_a_source_from_which_nobody_has_a_score(peo
     bulletin = paper(people, appraisal, "appraisal_bulletin")
     assert ("70%" in bulletin, "考核得分按履职积分计算。当年没有选民测评结果" in bulletin) == (False, True)
     appraisal.deputy_appraisals.filter(band="先进").update(scores={RESULT: "90"})
+    as_if_finalised_so()
     others = appraisal.deputy_appraisals.count() - 1
     assert f"{others}名代表当年没有选民测评结果，按其余项目" in paper(people, appraisal, "appraisal_bulletin")
 
@@ -116,6 +124,7 @@ def test_a_namesake_has_the_post_of_that_term(people, appraisal):
     commend_by_name(people, best)
     Deputy.objects.filter(name=best).update(employer_title="副局长", mark="副局长")
     Mandate.objects.filter(deputy__name=best).update(last_post="小学校长", last_mark="小学校长")
+    as_if_finalised_so()
     office, mandate = sign_in(people.insider), Mandate.objects.get(deputy__name=best)
     texts = [paper(people, appraisal, kind) for kind in ("appraisal_sheet", "appraisal_bulletin")]
     texts.append(office.get(reverse("appraisal", args=[appraisal.code])).text)

@@ -257,7 +257,7 @@ def test_an_outdated_print_of_an_earlier_release_gets_its_present_text(clerk, me
 def _as_sealed_without_copies(people):
     sealed(people.insider)
     KeptCopy.objects.all().delete()
-    set_office(congress=people.town, issuer="松岚镇人大主席团", by=people.insider)
+    set_office(congress=people.town, name="松岚镇人大", by=people.insider)
 
 
 def test_the_upgrade_takes_a_sealed_result_sheet_from_its_bundle(clerk, meeting, people):

@@ -22,7 +22,7 @@ def import_reports(*, congress: Congress, reports: Sequence[PriorReport], by: Me
 @action(GIVE_TABLE)
 def give_table(*, term: Term, by: Membership) -> Logged[GivenTable]:
     """Record that the whole table went out as it now stands. One that went out earlier stays on record."""
-    return Logged(term.given_tables.create(), {"number": term.number}, about=term)
+    return Logged(GivenTable.objects.create(term=term), {"number": term.number}, about=term)
 
 
 @action(TAKE_BACK_TABLE)

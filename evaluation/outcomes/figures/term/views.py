@@ -94,7 +94,7 @@ class _Selection:
     @cached_property
     def given(self) -> list[GivenTable]:
         """Return the times that this table went out, the latest first."""
-        given = list(self.account.term.given_tables.reverse())
+        given = list(GivenTable.objects.filter(term=self.account.term).select_related("term").reverse())
         return given if given and self.is_whole else []
 
     def table(self) -> TermTable:

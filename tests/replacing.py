@@ -1,7 +1,5 @@
 """Steps that the tests of corrected files share."""
 
-import re
-
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
@@ -16,6 +14,7 @@ class Preview:
         self.client = client
         self.url = client.post(address, {field: SimpleUploadedFile(name, csv_of(*rows)), **sent}).url
         self.page = client.get(self.url).context["page"]
+        self.choices = ()
 
     def post(self, **sent):
         self.page = self.client.post(self.url, sent, follow=True).context["page"]
@@ -23,6 +22,7 @@ class Preview:
 
     def answer(self, *choices):
         """Give each open question the first of these answers that it offers."""
+        self.choices += choices
         while answers := {
             question.key: offered[0]
             for question in self.page.value_questions
@@ -31,22 +31,27 @@ class Preview:
             self.post(**answers)
         return self
 
+    def replacing(self, *imports):
+        """Choose these imports to replace: by default the one that most rows came from, or else all."""
+        if not imports and self.page.replacement:
+            return self
+        if not imports and (sources := self.page.addition.sources):
+            imports = [max(sources, key=lambda source: source[1])[0]]
+        imports = imports or self.page.addition.other_imports
+        return self.post(replaces=["", *(done.pk for done in imports)]).answer(*self.choices)
+
     @property
     def changes(self):
-        return [(row.what, row.name) for row in self.page.changes.rows]
+        """What replacing would do."""
+        return [(row.what, row.name) for row in self.replacing().page.changes.rows]
 
     def add(self):
         assert self.page.can_add, self.page.reading.findings.all
         return self._save(confirm=self.page.digest)
 
     def replace(self):
-        assert self.page.replacement.is_ready, self.page.reading.findings.all
+        assert self.replacing().page.replacement.is_ready, self.page.reading.findings.all
         return self._save(replace=self.page.replacement.digest)
-
-    def hurry(self):
-        """Press the red button until the file is saved."""
-        while red := re.search(r'<button class="primary" name="(\w+)" value="(\w+)"', self.client.get(self.url).text):
-            self.client.post(self.url, {red[1]: red[2]})
 
     def _save(self, **sent):
         response = self.client.post(self.url, sent)
@@ -61,5 +66,18 @@ def undo(client, done):
 def import_file(client, address, file, button="confirm"):
     """Upload a file, press this button of its preview, and return the answer to that."""
     preview = client.post(address, {"file": file}).url
-    page = client.get(preview).context["page"]
-    return client.post(preview, {button: page.replacement.digest if button == "replace" else page.digest})
+    return replace_all(client, preview) if button == "replace" else confirm(client, preview)
+
+
+def confirm(client, preview):
+    return client.post(preview, {"confirm": client.get(preview).context["page"].digest})
+
+
+def choose_all(client, preview):
+    """Choose every earlier import to be replaced, and return the preview's page."""
+    saved = TableImport.objects.exclude(saved_at=None).values_list("pk", flat=True)
+    return client.post(preview, {"replaces": list(saved)}, follow=True).context["page"]
+
+
+def replace_all(client, preview):
+    return client.post(preview, {"replace": choose_all(client, preview).replacement.digest})

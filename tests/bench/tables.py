@@ -162,7 +162,8 @@ def import_ledger(folder: Path, button: str) -> int:
     file, page = SimpleUploadedFile("台账.xlsx", (folder / f"{button}.xlsx").read_bytes()), reverse("import_ledger")
     clerk.get(page)
     began = sum(os.times()[:4])
-    address = clerk.post(f"{page}?year=2025", {"table": file}).url
+    upload = f"{page}?year=2025" if is_first else reverse("replace_table_import", args=[TableImport.objects.get().pk])
+    address = clerk.post(upload, {"table": file}).url
     clerk.post(address, {button: re.findall(rf'name="{button}" value="(\w+)"', clerk.get(address).text)[0]})
     run_due()
     taken, own = sum(os.times()[:4]) - began, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss

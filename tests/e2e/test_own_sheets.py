@@ -44,6 +44,7 @@ def test_a_corrected_ledger_shows_what_changes_and_replaces_the_first(
     uploads(*FIRST)
     clerk.presses("导入台账")
     uploads(*CORRECTED, ("苏映荷", "8月1日", "进站接待", 5))
+    clerk.sees("表中有2条系统中已有").presses("替换这次导入")
     clerk.chooses("以哪一方为准", "以台账为准").presses("记住").sees("替换将新增1条，修改2条，删除1条；1条不变。")
     assert "唐小溪 18 11" in " ".join(clerk.page.locator("#changed-totals").inner_text().split())
     size = clerk.page.viewport_size

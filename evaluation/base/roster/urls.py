@@ -54,6 +54,7 @@ urlpatterns = [
     path("tables/<int:number>/confirm/", tables.confirm_table, name="confirm_table"),
     path("tables/<int:number>/answer/", tables.answer_table, name="answer_table"),
     path("imports/tables/<int:number>/", table_imports.table_import, name="table_import"),
+    path("imports/tables/<int:number>/replace/", table_imports.replace_table_import, name="replace_table_import"),
     path("imports/tables/<int:number>/undo/", table_imports.undo_table_import, name="undo_table_import"),
     path("imports/<int:number>/undo/", tables.undo_import, name="undo_import"),
     path("tables/<int:number>/discard/", tables.discard_table, name="discard_table"),

@@ -44,7 +44,6 @@ from evaluation.outcomes.points.importing.listed import ask_about_listed, mark_f
 from evaluation.outcomes.points.importing.near_days import put_on_activity_days
 from evaluation.outcomes.points.importing.on_record import rows_on_record
 from evaluation.outcomes.points.importing.own_totals import OwnTotals, ScoredRow, Stored
-from evaluation.outcomes.points.importing.partial_files import pair_redated, pair_renamed, part_reworded
 from evaluation.outcomes.points.importing.periods import period_in
 from evaluation.outcomes.points.importing.shared_rows import (
     compare_shared,
@@ -97,14 +96,13 @@ class LedgerImporter(ReplacingImporter):
     caution = format_lazy(
         "{} {} {}",
         gettext_lazy("The same deputy, item and day count only once, and so does a suggestion that is listed already."),
-        gettext_lazy("To move a row to another person, upload the whole ledger."),
+        gettext_lazy("To correct a row, replace its import with the whole ledger."),
         READERS_OF_RECORDS,
     )
-    instead_of_undoing = gettext_lazy("Import the corrected spreadsheet, and select “Replace earlier import”.")
+    instead_of_undoing = gettext_lazy("Under “Recent imports”, select “Replace with a corrected file”.")
     our_total = gettext_lazy("The same rows, counted here")
     totals_are = gettext_lazy("Points for the year")
     shares: ClassVar[tuple[str, ...]] = SHARED_QUESTIONS
-    sure_likeness = 1  # the same deputy, day and item
     overwrites = False
 
     def __init__(self, by: Membership, target: str = "") -> None:
@@ -179,16 +177,8 @@ class LedgerImporter(ReplacingImporter):
     def _key(row: LedgerRow) -> Hashable:
         return row.mandate, row.day, row.kind, row.item, row.role, _number(row.quantity)
 
-    def shared_keys(self, done: TableImport, stored: list[Row]) -> set[Hashable]:
-        shared = shared_with([done])
-        return {row.key for row in stored if row.source.pk in shared}
-
     def check_replacement(self, replacement: Replacement) -> None:
         self._check_figures(replacement.reading)
-        if replacement.in_part:
-            pair_redated(replacement, self._corrected)
-            pair_renamed(replacement, self._corrected)
-            part_reworded(replacement)
         compare_shared(replacement)
         differences = replacement.differences
         outgoing, incoming = [row.source for row in differences.outgoing], self._incoming(replacement)
@@ -259,12 +249,9 @@ class LedgerImporter(ReplacingImporter):
         put_on_activity_days(self.by.congress_id, self.rules, rows, reading.findings)
         mark_forgotten(rows, reading.findings)
         mark_sums(self.by.congress, rows, reading.findings)
-        unknown = self._unknown(rows)
+        self._unknown(rows)
         if self.kind != BALANCES.kind and meet_colleagues(self.by, rows, reading.findings):
-            unknown = self._unknown(rows)
-        if repeated := len(rows) - len(unknown):
-            reason = _("Rows that were imported before and are left out: %(count)s.") % {"count": repeated}
-            reading.findings.warn("refused", 0, reason=reason, adding=1)
+            self._unknown(rows)
         rows = without_corrected(self.by, self.kind, rows, reading.findings)
         rows = without_deleted(self.by.congress_id, rows, reading.findings)
         rows = without_missed(self.by.congress_id, self.rules, rows, reading.findings)
@@ -403,7 +390,6 @@ class BalancesImporter(LedgerImporter):
 
     kind = "balances"
     shares = ()
-    sure_likeness = 0
     overwrites = True
     button = gettext_lazy("Import opening balances")
     our_total = gettext_lazy("After the import")
@@ -471,8 +457,14 @@ class BalancesImporter(LedgerImporter):
         return [row.source for row in (*replacement.differences.incoming, *replacement.differences.known)]
 
     def _unknown(self, rows: list[ScoredRow]) -> list[LedgerRow]:
-        """A balance replaces the one before it, even if that brings an earlier figure back."""
-        return [each.row for each in rows]
+        """A balance replaces the one before it, unless that is the same."""
+        stored = stored_rows(self.by.congress_id, (), [self.year], balances=True)
+        standing = {self._balance(each.row) for each in stored if each.state == RecordState.VERIFIED}
+        return [each.row for each in rows if self._balance(each.row) not in standing]
+
+    @staticmethod
+    def _balance(row: LedgerRow) -> Hashable:
+        return row.mandate, row.day, row.role, _number(row.quantity)
 
     def _row(self, reading: Reading, record: Record) -> LedgerRow | None:
         (first, last), until = self._span, "-" in self.target

@@ -16,7 +16,7 @@ from evaluation.base.core.errors import NotAllowed
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.wording import labelled
 from evaluation.base.roster.errors import ImportBuiltOn
-from evaluation.base.roster.importing.differences import Differences, Row
+from evaluation.base.roster.importing.differences import Row
 from evaluation.base.roster.importing.importer import Saved, check_not_built_on, year_of_most
 from evaluation.base.roster.importing.on_record import OnRecord
 from evaluation.base.roster.importing.replacing import CHANGED_BY_HAND, History, Replacement, ReplacingImporter
@@ -200,8 +200,6 @@ class GridImporter(ReplacingImporter):
         findings.all = [
             finding for finding in findings.all if finding.row not in places or not finding.facts.get("recorded")
         ]
-        if replacement.in_part:
-            self._keep_headings(differences)
         for activity in dict.fromkeys(
             row.source.activity for row, _listed in differences.staying if row.stays == NO_COLUMN
         ):
@@ -212,16 +210,6 @@ class GridImporter(ReplacingImporter):
         self._moves = ledger_repeats(self.by.congress, occasions, findings, redated | vanished)
         rows = (*differences.outgoing, *differences.incoming)
         replacement.notes = self.issued({span_of_activity(row.source.activity)[0].year for row in rows})
-
-    def _keep_headings(self, differences: Differences) -> None:
-        """An activity's name and day are everybody's: only a column with all of its people corrects them."""
-        marks = {column.activity: column.marks for column in self.columns}
-        why = _("The spreadsheet has only some of its deputies. To change its name or day, import the whole column.")
-        for before, after in list(differences.changed):
-            activity = before.source.activity
-            if before.is_heading and activity.attendances.exclude(mandate__in=marks[activity]).exists():
-                differences.changed.remove((before, after))
-                differences.staying.append((replace(before, stays=why), after))
 
     def lock(self) -> None:
         PLAN.lock(self.by, self.by.congress)

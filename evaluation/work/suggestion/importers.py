@@ -1,11 +1,13 @@
 """Importing a session's suggestions, and replies: a unit's own, or those that the office got on paper."""
 
-from collections.abc import Iterable
+from collections import Counter
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
 from django.db import transaction
+from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import Promise
@@ -16,15 +18,15 @@ from documents.errors import Refusal
 from evaluation.base.core import todos
 from evaluation.base.core.errors import DayInFuture, DayTooEarly
 from evaluation.base.core.recording import recording
-from evaluation.base.roster.errors import PreviewGone
-from evaluation.base.roster.importing.differences import Row
+from evaluation.base.roster.errors import ImportBuiltOn, PreviewChanged, PreviewGone
+from evaluation.base.roster.importing.differences import Differences, Repeats, Row
 from evaluation.base.roster.importing.importer import Importer, Saved, check_not_built_on, sheets_in
 from evaluation.base.roster.importing.on_record import OnRecord, identifying_only
 from evaluation.base.roster.importing.replacing import History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Membership, TableImport
 from evaluation.base.roster.saving.undoing import Removal
 from evaluation.base.table_reader.layouts import Layout
-from evaluation.base.table_reader.records import Reading, Record, read_records, records_of
+from evaluation.base.table_reader.records import Overwritten, Reading, Record, read_records, records_of
 from evaluation.work.duty.records.repeats import count_later_rows
 from evaluation.work.suggestion.actions.correcting import (
     check_corrections_untouched,
@@ -47,10 +49,12 @@ from evaluation.work.suggestion.intake.columns import WHOLE_LIST, read_raisers
 from evaluation.work.suggestion.intake.corrections import (
     Correction,
     ListComparison,
+    StoredSuggestion,
     account_of,
     correction_of,
     pair_rows,
 )
+from evaluation.work.suggestion.intake.files import keep_intake
 from evaluation.work.suggestion.intake.on_record import suggestions_on_record
 from evaluation.work.suggestion.intake.outcomes import Outcome, outcome_columns
 from evaluation.work.suggestion.models import Intake, Suggestion
@@ -180,7 +184,7 @@ class SuggestionsImporter(ReplacingImporter):
     rows_named_by = gettext_lazy("Suggestion number")
     totals_are = gettext_lazy("Suggestions in these spreadsheets")
     at_once = 100
-    overwrites = False
+    overwrites = False  # `check` lists what a list corrects
 
     def __init__(self, by: Membership, target: str = "") -> None:
         super().__init__(by, target)
@@ -194,6 +198,8 @@ class SuggestionsImporter(ReplacingImporter):
         self._corrections: list[Correction] = []
         self._years: set[int] = set()
         self._added_steps: list[int] = []
+        self._stored: list[Row] = []
+        self._repeats = Repeats()
 
     @property
     def layout(self) -> Layout:
@@ -252,8 +258,36 @@ class SuggestionsImporter(ReplacingImporter):
         self._checking = checking = ListCheck(reading, self.intake)
         self.caution = _("Session: %s. ") % checking.intake.series + str(type(self).caution)
         self._run(checking)
+        if not reading.replacing:
+            self._correct_by_number(reading, checking)
         if warning := self._about_ledger():
             reading.findings.warn("refused", 0, reason=warning)
+
+    def _correct_by_number(self, reading: Reading, checking: ListCheck) -> None:
+        """Let a list that is added correct the imported suggestions with its numbers and titles."""
+        self._stored = self.rows_to_compare(reading, self.history())[0] if checking.known else []
+        imported = {row.source.suggestion: row for row in self._stored}
+        known = [each for each in checking.known if each.has_same_title]
+        pairs = {each.record.row: imported[each.suggestion].source for each in known if each.suggestion in imported}
+        account = self._compare(reading, pairs, lacking=()) if known else Differences()
+        reading.overwritten[:] = [Overwritten(old.key, old.name, old.cells, new.cells) for old, new in account.changed]
+        changed = {old.key for old, _new in account.changed}
+        same = [imported.get(each.suggestion) for each in known if each.suggestion.number not in changed]
+        left_out = [(old, new) for old, new in account.staying if new]
+        by_import = Counter(row.imported if row else 0 for row in same)
+        self._repeats = Repeats(by_import, len(reading.records) - len(same), left_out)
+
+    def repeats(self, reading: Reading) -> Repeats:  # noqa: ARG002 - `check` has read it
+        return self._repeats
+
+    def prepare_replacing(self, done: TableImport) -> None:
+        """The corrected list is of the same session."""
+        own = (earlier for earlier, owner in self.history() if owner == done.pk)
+        made = Suggestion.objects.filter(pk__in=[pk for each in own for pk in each.undo.get("suggestions", ())])
+        series = done.undo.get("series") or min(made.values_list("series", flat=True), key=len, default="")
+        if not series:
+            raise Refusal(what=_("This import made no suggestions. Upload the corrected list as a new one."))
+        keep_intake(self.by, series)
 
     def _run(self, checking: ListCheck) -> None:
         self.listed, self.updates, self._keys = checking.run(), checking.updates, checking.keys
@@ -267,16 +301,23 @@ class SuggestionsImporter(ReplacingImporter):
         return words % count if (count := count_later_rows(self.by.congress_id, raised)) else ""
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:  # noqa: ARG002 - `check` has read it
-        return ListComparison(cast("ListCheck", self._checking), history).rows()
+        """The list's own rows are compared by `check` and `check_replacement`."""
+        return ListComparison(cast("ListCheck", self._checking), history).rows(), []
 
     def check_replacement(self, replacement: Replacement) -> None:
-        """Check the list again, each row beside the suggestion that it corrects."""
         chosen, reading = {done.pk for done in replacement.replaced}, replacement.reading
         replaced = [row for row in replacement.stored if row.imported in chosen]
         pairs = pair_rows(cast("ListCheck", self._checking), [row.source for row in replaced])
+        kept = {stored.suggestion for stored in pairs.values()}
+        lacking = [row for row in replaced if row.source.suggestion not in kept]
+        replacement.differences = self._compare(reading, pairs, lacking)
+        replacement.totals = replacement.differences.totals(replaced)
+        replacement.notes = self.issued(self._years | {row.raised_on.year for row in self.listed})
+        replacement.notes += filter(None, [self._about_ledger()])
+
+    def _compare(self, reading: Reading, pairs: dict[int, StoredSuggestion], lacking: Sequence[Row]) -> Differences:
+        """Check the list again, each row beside the suggestion that it corrects. The `lacking` ones go if they can."""
         paired = {row: stored.suggestion for row, stored in pairs.items()}
-        kept = set(paired.values())
-        lacking = [] if replacement.in_part else [row for row in replaced if row.source.suggestion not in kept]
         self._gone = [row.source.suggestion.pk for row in lacking if not row.stays]
         reading.findings.keep_only(self._as_read)
         checking = ListCheck(reading, self.intake, self._gone, paired=paired)
@@ -287,13 +328,11 @@ class SuggestionsImporter(ReplacingImporter):
             if paired.get(known.record.row) == known.suggestion
         ]
         self._corrections = [correction for correction in compared if correction.changes_anything]
-        replacement.differences = account_of(checking, compared, lacking)
-        replacement.totals = replacement.differences.totals(replaced)
-        versions = [row.source.particulars for row in replacement.differences.gone]
+        account = account_of(checking, compared, lacking)
+        versions = [row.source.particulars for row in account.gone]
         versions += [version for each in self._corrections for version in (each.stored.particulars, each.saved)]
         self._years = {version.raised_on.year for version in versions}
-        replacement.notes = self.issued(self._years | {row.raised_on.year for row in self.listed})
-        replacement.notes += filter(None, [self._about_ledger()])
+        return account
 
     @property
     def _corrected(self) -> list[int]:
@@ -305,6 +344,9 @@ class SuggestionsImporter(ReplacingImporter):
         list(Suggestion.objects.filter(pk__in=taken).select_for_update(of=("self",)).values_list("pk"))
 
     def remove(self, replacement: Replacement, removal: Removal) -> None:  # noqa: ARG002 - `check_replacement` has read it
+        self._remove_and_correct(removal)
+
+    def _remove_and_correct(self, removal: Removal) -> None:
         removal.facts |= {"suggestions": [*self._gone, *self._corrected], "years": sorted(self._years)}
         remove_listed(self._gone, removal)
         if self._corrections:
@@ -323,6 +365,19 @@ class SuggestionsImporter(ReplacingImporter):
         todos.refresh(Suggestion, facts["suggestions"])
 
     def save(self, reading: Reading) -> Saved:
+        if reading.replacing or not self._corrections:
+            return self._save_list(reading)
+        self.lock()
+        if self.rows_to_compare(reading, self.history())[0] != self._stored:
+            raise PreviewChanged
+        removal = Removal()
+        self._remove_and_correct(removal)
+        saved = self._save_list(reading)
+        self.recount(removal.facts)
+        message = saved.message + _(" Corrected: %(count)s.") % {"count": len(self._corrections)}
+        return Saved(message, saved.undo, removal.as_json())
+
+    def _save_list(self, reading: Reading) -> Saved:
         intake = self.intake
         undo = import_list(
             congress=self.by.congress,
@@ -333,6 +388,7 @@ class SuggestionsImporter(ReplacingImporter):
             keys=self._keys,
         )
         intake.delete()
+        undo["series"] = intake.series
         counts = {"made": len(self.listed), "known": len(reading.records) - len(self.listed)}
         accepted = (suggestion.accepted_on for suggestion, _outcome in self.updates)
         undo["years"] = sorted({day.year for day in (*(row.raised_on for row in self.listed), *accepted) if day})
@@ -346,11 +402,22 @@ class SuggestionsImporter(ReplacingImporter):
 
     def check_undo(self, done: TableImport) -> None:
         check_not_built_on(done, *done.undo["years"])
+        self._check_not_corrected_since(done)
         check_list_untouched(done.undo)
         check_corrections_untouched(done.undo.get("corrected", {}))
 
+    def _check_not_corrected_since(self, done: TableImport) -> None:
+        """Raise ImportBuiltOn if a later list has corrected or removed a suggestion that this one wrote to."""
+        updated = (update["suggestion"] for update in done.undo.get("updates", ()))
+        own = {*done.undo["suggestions"], *map(int, done.undo.get("corrected", ())), *updated}
+        is_later = Q(saved_at__gt=done.saved_at) | Q(saved_at=done.saved_at, pk__gt=done.pk)
+        for other in TableImport.objects.filter(is_later, congress=done.congress_id, kind=self.kind, undone_at=None):
+            if other.removed and own.intersection(other.removed["facts"]["suggestions"]):
+                raise ImportBuiltOn(why=_("“%(name)s” has since been imported.") % {"name": other.file_name})
+
     def undo(self, done: TableImport) -> None:
         check_not_built_on(done, *done.undo["years"])
+        self._check_not_corrected_since(done)
         corrected = done.undo.get("corrected", {})
         list(Suggestion.objects.filter(pk__in=corrected).select_for_update(of=("self",)).values_list("pk"))
         check_corrections_untouched(corrected)

@@ -71,6 +71,8 @@ discard_table      POST   set     404    404    404    404   404     404    404 
 save_list_columns  POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 table_import       GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 table_import       POST   200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+replace_table_import GET  set     404    404    404    404   404     404    404    404   | 404    404   404    | in
+replace_table_import POST set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 undo_table_import  POST   409     404    404    404    404   404     404    404    404   | 404    404   404    | in
 undo_import        POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 settings           GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
@@ -153,6 +155,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "set_listed_person": {"listed": "voters", "number": people.voter_rep.pk},
         "undo_import": {"number": done.pk},
         "table_import": {"number": saved.pk},
+        "replace_table_import": {"number": saved.pk},
         "undo_table_import": {"number": saved.pk},
         "discard_table": waiting,
         "choose_voters": {"number": people.first_group.pk},

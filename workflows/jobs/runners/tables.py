@@ -2,11 +2,11 @@
 
 from django.utils import translation
 
-from evaluation.base.roster.actions.table_imports import SAVE_TABLE, replacement_of, save_upload
+from evaluation.base.roster.actions.table_imports import SAVE_TABLE, read_upload, save_upload
 from evaluation.base.roster.errors import PreviewChanged
 from evaluation.base.roster.importing.importer import importer_of
 from evaluation.base.roster.models import TableImport
-from evaluation.base.roster.presenters.table_import import ImportPage
+from evaluation.base.roster.presenters.table_import import digest_of
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.work import Work
 
@@ -19,13 +19,8 @@ def save_table(work: Work) -> Ending | None:
         return None
     with translation.override(work.facts["language"]):
         importer = importer_of(table, table.by)
-        reading = importer.read(bytes(table.data), table.answers)
-        replacement = None
-        if work.facts.get("replacing"):
-            replacement = replacement_of(importer, table, reading)
-            if replacement is None or not replacement.is_ready or replacement.digest != work.facts["digest"]:
-                raise PreviewChanged
-        elif reading.errors or ImportPage(reading, {}, {}).digest != work.facts["digest"]:
+        reading, replacement = read_upload(importer, table)
+        if not reading.is_settled or digest_of(reading, replacement) != work.facts["digest"]:
             raise PreviewChanged
 
     def save() -> None:

@@ -23,11 +23,10 @@ from evaluation.base.table_reader.records import Reading
 
 _MOST_RECALLED = 20  # files whose answers are proposed
 SAVE_TABLE = "tables.save"
-REPLACES = "replaces"  # among the answers: the IDs of the imports that were chosen, with commas
-IN_PART = "in_part"  # among the answers: not empty if the rows that the file lacks stay
+REPLACES = "replaces"  # among the answers: the IDs of the imports that the clerk chose to replace, with commas
 
 
-def keep_upload(importer: Importer, file_name: str, data: bytes) -> TableImport:
+def keep_upload(importer: Importer, file_name: str, data: bytes, replaces: TableImport | None = None) -> TableImport:
     """Keep a table until it is confirmed. The person's earlier one of this kind and those a day old are removed."""
     by, waiting = importer.by, TableImport.objects.filter(saved_at=None)
     waiting.filter(by=by, kind=importer.kind, target=importer.target).delete()
@@ -39,6 +38,7 @@ def keep_upload(importer: Importer, file_name: str, data: bytes) -> TableImport:
         target=importer.target,
         file_name=clean_text(file_name[-120:], 120),
         data=data,
+        answers={REPLACES: str(replaces.pk)} if replaces else {},
     )
 
 
@@ -71,13 +71,13 @@ def earlier_answers(table: TableImport) -> dict[str, str]:
     return dict(ChainMap(*latest[:_MOST_RECALLED]))
 
 
-def replacement_of(importer: Importer, table: TableImport, reading: Reading) -> Replacement | None:
-    """What a waiting table would do in place of the imports that were chosen, or are proposed."""
-    if not isinstance(importer, ReplacingImporter):
-        return None
-    answer = table.answers.get(REPLACES)
-    chosen = None if answer is None else [int(pk) for pk in answer.split(",") if pk]
-    return importer.replacement(reading, chosen, table.file_name, in_part=bool(table.answers.get(IN_PART)))
+def read_upload(importer: Importer, table: TableImport) -> tuple[Reading, Replacement | None]:
+    """Read a waiting table. It is added, unless the clerk has chosen imports for it to replace."""
+    data, chosen = bytes(table.data), {int(pk) for pk in table.answers.get(REPLACES, "").split(",") if pk}
+    replacement = None
+    if chosen and isinstance(importer, ReplacingImporter):
+        replacement = importer.replacement(data, table.answers, chosen)
+    return replacement.reading if replacement else importer.read(data, table.answers), replacement
 
 
 @transaction.atomic
@@ -112,23 +112,16 @@ def _replace(importer: ReplacingImporter, table: TableImport, replacement: Repla
         return Saved(_("Nothing was changed: the earlier import already had all of it."))
     counts = {"new": len(differences.new), "changed": len(differences.visibly_changed), "gone": len(differences.gone)}
     message = _("Earlier import replaced. Added: %(new)s. Changed: %(changed)s. Removed: %(gone)s.")
-    if replacement.in_part:
-        message = _("Added: %(new)s. Corrected: %(changed)s. Nothing was removed.")
-    if replacement.in_part and not differences.changed:
-        earlier.update(replaced_by=None)  # a supplement stays when they are replaced
-    elif replacement.in_part:  # it has the rows of the earlier files now
-        names = dict.fromkeys(name for done in (*replacement.replaced, table) for name in done.file_name.split(" + "))
-        TableImport.objects.filter(pk=table.pk).update(file_name=" + ".join(filter(None, names))[:120])
     return replace(saved, message=message % counts)
 
 
-def save_later(table: TableImport, digest: str, *, replacing: bool = False) -> None:
+def save_later(table: TableImport, digest: str) -> None:
     """Leave the saving to a worker. `digest` stands for the preview that was confirmed."""
     jobs.enqueue(
         kind=SAVE_TABLE,
         key=f"table:{table.pk}:{uuid4().hex[:12]}",
         congress_id=table.congress_id,
-        facts={"table": table.pk, "digest": digest, "language": translation.get_language(), "replacing": replacing},
+        facts={"table": table.pk, "digest": digest, "language": translation.get_language()},
     )
 
 

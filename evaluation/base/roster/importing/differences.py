@@ -2,7 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -77,6 +77,24 @@ class Differences:
         return [ChangedTotal(name, str(before[name]), str(after[name])) for name in names]
 
 
+@dataclass(slots=True)
+class Repeats:
+    """The rows of a file that are stored already, and so are not added.
+
+    by_import  how many belong to each import; 0 stands for none
+    others     how many other rows the file has
+    differing  (stored, in the file), where the file says something else that adding does not save
+    """
+
+    by_import: Counter[int] = field(default_factory=Counter)
+    others: int = 0
+    differing: list[tuple[Row, Row]] = field(default_factory=list)
+
+    @property
+    def count(self) -> int:
+        return self.by_import.total()
+
+
 def compare(replaced: Sequence[Row], others: Sequence[Row], listed: Sequence[Row]) -> Differences:
     """`listed` is the file. `others` are stored rows that are not replaced."""
     same, stored, unmatched = _pair(replaced, listed, lambda row: (row.key, row.values))
@@ -95,10 +113,16 @@ def compare(replaced: Sequence[Row], others: Sequence[Row], listed: Sequence[Row
     )
 
 
-def compare_part(replaced: Sequence[Row], others: Sequence[Row], listed: Sequence[Row], sure: int) -> Differences:
-    """Compare a file that has only some rows: none is gone, and only the first `sure` of the looser keys pair any."""
-    whole = compare(replaced, others, [replace(row, alike=row.alike[:sure]) for row in listed])
-    return replace(whole, gone=[], staying=[(before, after) for before, after in whole.staying if after])
+def repeats_among(stored: Sequence[Row], listed: Sequence[Row], *, overwrites: bool) -> Repeats:
+    """Find the rows that adding leaves out: identical ones and, unless it `overwrites`, any with a stored key."""
+    listed = [row for row in listed if not row.is_heading]
+    pairs, stored, others = _pair(stored, listed, lambda row: (row.key, row.values))
+    differing = []
+    if not overwrites:
+        same_key, _stored, others = _pair(stored, others, lambda row: row.key)
+        pairs += same_key
+        differing = [(old, new) for old, new in same_key if old.cells != new.cells]
+    return Repeats(Counter(old.imported for old, _new in pairs), len(others), differing)
 
 
 def pairs_of(stored: Sequence[Row], listed: Sequence[Row], *, loosely: bool) -> list[tuple[Row, Row]]:

@@ -97,6 +97,11 @@ class TableImport(models.Model):
     def has_undo(self) -> bool:
         return bool(self.undo or self.removed) and not self.undone_at
 
+    @property
+    def is_standing(self) -> bool:
+        """Return whether it saved something, and was neither undone nor replaced."""
+        return self.has_undo and not self.replaced_by_id
+
 
 class KnownAnswer(models.Model):
     """What a column or a value means in this office's tables of one kind, asked once."""

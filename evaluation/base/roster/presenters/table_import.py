@@ -1,6 +1,6 @@
 """The preview of an imported table."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -12,8 +12,9 @@ from django.utils.formats import date_format
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from evaluation.base.roster.importing.differences import Row
+from evaluation.base.roster.importing.differences import Repeats, Row
 from evaluation.base.roster.importing.replacing import Replacement
+from evaluation.base.roster.models import TableImport
 from evaluation.base.roster.parsing import Finding
 from evaluation.base.roster.presenters.account import FileAccount, Question
 from evaluation.base.roster.presenters.preview import SHOWN, CellLine, corrected_lines
@@ -53,28 +54,6 @@ class ReplacementPage:
         self.totals = replacement.totals[:SHOWN]
         self.more_totals = len(replacement.totals) - len(self.totals)
         self.offered = [(done, done in replacement.replaced) for done in replacement.offered]
-
-    @property
-    def is_likely(self) -> bool:
-        """A file that has lost more than two rows and a fifth of all is more likely a part, or another file."""
-        is_guessed = self._changed and all(old.alike[:1] != new.alike[:1] for old, new in self._changed)
-        are_few_sure = 2 * self.unchanged < len(self._changed)  # two ledgers may share a row
-        if is_guessed and are_few_sure and not self.replacement.in_part:
-            return False
-        kept = self.unchanged + self.counts["changed"]
-        return self.counts["gone"] <= min(kept, max(2, kept // 4))
-
-    @property
-    def contradicts(self) -> bool:
-        """Whether plain adding would double or overwrite a stored row."""
-        gone = {row.cells for row in self._differences.gone if self.has_most}
-        is_moved = any(row.cells in gone for row in self._differences.new)  # to another name
-        return bool(self._changed or self._differences.overruled or is_moved)
-
-    @property
-    def has_most(self) -> bool:
-        """Whether the file has more of the stored rows than it lacks: some may have been deleted on purpose."""
-        return self.unchanged > self.counts["gone"]
 
     def _lost_rows(self) -> Iterator[ChangeRow]:
         """Yield the rows that lose a value."""
@@ -117,12 +96,30 @@ MOST_COLUMNS = 8  # of a wider table, optional ones that are empty throughout ar
 YEARS_BACK = 5  # a term
 
 
+def digest_of(reading: Reading, replacement: Replacement | None) -> str:
+    """Return what stands for a preview. It changes with anything that would be saved or removed."""
+    if replacement:
+        return replacement.digest
+    warnings = [each for each in reading.warnings if each.code != "column_unread"]
+    return reading.digest([*warnings, *reading.totals, *reading.overwritten])
+
+
+class AdditionPage:
+    """The choice between adding a file and replacing one of the `standing` imports."""
+
+    def __init__(self, repeats: Repeats, standing: Sequence[TableImport]) -> None:
+        self.repeats = repeats
+        self.sources = [(done, repeats.by_import[done.pk]) for done in standing if repeats.by_import[done.pk]]
+        self.other_imports = [done for done in reversed(standing) if not repeats.by_import[done.pk]]
+        self.differing = [_change(_("Stays as it is"), before, after) for before, after in repeats.differing[:SHOWN]]
+
+
 class ImportPage:
     """`answers` are those given for this file, `remembered` those for all of its kind.
 
     `earlier` are those given for earlier files, which are only proposed.
 
-    With a `replacement` the findings are those of replacing; `digest` and `can_add` are still about adding.
+    A file that is added has an `addition` if it could replace an import instead.
     """
 
     def __init__(
@@ -133,13 +130,13 @@ class ImportPage:
         replacement: Replacement | None = None,
         earlier: Mapping[str, str] | None = None,
         *,
+        addition: AdditionPage | None = None,
         most_lost: int | None = MOST_LOST,
     ) -> None:
-        self._added, self.can_add, self.replacement = reading, reading.is_settled, replacement
-        reading = replacement.reading if replacement else reading
-        self.can_add &= not any("doubt" in finding.facts for finding in reading.findings.all)
+        self.replacement, self.addition = replacement, addition
+        self.can_add = reading.is_settled and not replacement
         self._earlier = earlier or {}
-        self.changes = ReplacementPage(replacement, most_lost) if replacement and replacement.replaced else None
+        self.changes = ReplacementPage(replacement, most_lost) if replacement else None
         overwritten = self.changes.replacement.overwritten if self.changes else reading.overwritten
         self.overwritten = [_overwriting(row) for row in overwritten[:most_lost]]
         self.hides_lost = most_lost is not None and most_lost < max(len(overwritten), self._count_lost())
@@ -158,9 +155,7 @@ class ImportPage:
 
     @property
     def digest(self) -> str:
-        """Changes with anything that would be saved, and with any finding."""
-        warnings = [each for each in self._added.warnings if each.code != "column_unread"]
-        return self._added.digest([*warnings, *self._added.totals, *self._added.overwritten])
+        return digest_of(self.reading, self.replacement)
 
     def _count_lost(self) -> int:
         return self.changes.counts["gone"] + self.changes.counts["changed"] if self.changes else 0

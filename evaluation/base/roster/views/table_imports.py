@@ -4,6 +4,8 @@ import re
 from functools import partial
 
 from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.db import transaction
 from django.db.models import Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -14,16 +16,17 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.errors import Refusal
+from documents.forms.answering import posted
 from evaluation.base.core.models import Job
 from evaluation.base.core.views import answer
 from evaluation.base.roster.actions import table_imports as actions
-from evaluation.base.roster.errors import DoneBefore, PreviewGone
+from evaluation.base.roster.errors import DoneBefore, PreviewGone, UnreadableTable
 from evaluation.base.roster.forms.table_answers import answers_given
-from evaluation.base.roster.forms.tables import UndoForm
+from evaluation.base.roster.forms.tables import TableForm, UndoForm
 from evaluation.base.roster.importing.importer import Importer, importer_of
 from evaluation.base.roster.importing.replacing import Replacement, ReplacingImporter
 from evaluation.base.roster.models import TableImport
-from evaluation.base.roster.presenters.table_import import MOST_LOST, ImportPage
+from evaluation.base.roster.presenters.table_import import MOST_LOST, AdditionPage, ImportPage, digest_of
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.transitions import UNDO_TABLE_IMPORT
 from evaluation.base.table_reader.records import Reading
@@ -31,13 +34,13 @@ from evaluation.base.table_reader.records import Reading
 IMPORT_ID = re.compile(r"[0-9]{1,18}")
 
 
-def receive_table(importer: Importer, file_name: str, data: bytes) -> HttpResponse:
+def receive_table(importer: Importer, file_name: str, data: bytes, replaces: TableImport | None = None) -> HttpResponse:
     """Answer an upload with its preview. Raises UnreadableTable."""
     reading = importer.read(data, checked=False)
     if (target := importer.target_of(reading)) != importer.target:
         importer = type(importer)(importer.by, target)
         importer.read(data, checked=False)  # its own reading may refuse the file
-    table = actions.keep_upload(importer, file_name, data)
+    table = actions.keep_upload(importer, file_name, data, replaces)
     return redirect("table_import", table.pk)
 
 
@@ -58,37 +61,38 @@ def table_import(request: MemberRequest, number: int) -> HttpResponse:
         table.delete()
         messages.info(request, _("The spreadsheet was not imported."))
         return redirect(importer.back)
-    is_confirmed = "confirm" in request.POST or "replace" in request.POST
-    reading = importer.read(bytes(table.data), table.answers, checked=not is_confirmed)
     if request.method == "GET":
-        return _preview(request, importer, table, reading)
-    answers = answers_given(request.POST, reading) | _imports_chosen(request, importer)
-    if actions.IN_PART in request.POST:
-        answers[actions.IN_PART] = "yes" * bool(request.POST[actions.IN_PART])
-    was_unread = not reading.records
-    del reading  # a long one is not held twice
-    actions.keep_answers(importer, table, answers, request.POST.getlist("undo"))
-    if was_unread and not is_confirmed:  # the answers may have named the columns that tell its year
+        return _preview(request, importer, table)
+    shown = request.POST.get("confirm", request.POST.get("replace"))
+    was_unread = _keep_answers(request, importer, table)
+    if shown is not None:
+        return _confirm(request, importer, table, shown)
+    if was_unread:  # the answers may have named the columns that tell its year
         target = importer.target_of(importer.read(bytes(table.data), table.answers, checked=False))
         TableImport.objects.filter(pk=table.pk).update(target=target)
-    return _confirm(request, importer, table) if is_confirmed else redirect("table_import", number)
+    return redirect("table_import", number)
 
 
-def _confirm(request: MemberRequest, importer: Importer, table: TableImport) -> HttpResponse:
+def _keep_answers(request: MemberRequest, importer: Importer, table: TableImport) -> bool:
+    """Keep what was typed or chosen, and return whether no row could be read without it."""
+    is_confirmed = "confirm" in request.POST or "replace" in request.POST
+    reading = importer.read(bytes(table.data), table.answers, checked=not is_confirmed)
+    answers = answers_given(request.POST, reading)
+    if chosen := request.POST.getlist("instead") or request.POST.getlist(actions.REPLACES):  # a button, or the ticks
+        answers[actions.REPLACES] = ",".join(filter(IMPORT_ID.fullmatch, chosen))
+    actions.keep_answers(importer, table, answers, request.POST.getlist("undo"))
+    return not reading.records
+
+
+def _confirm(request: MemberRequest, importer: Importer, table: TableImport, shown: str) -> HttpResponse:
     """Save only what the preview showed."""
-    reading, is_replacing = _read(importer, table), "replace" in request.POST
-    digest = request.POST["replace" if is_replacing else "confirm"]
-    replacement = actions.replacement_of(importer, table, reading) if is_replacing else None
-    if is_replacing:
-        is_as_shown = replacement is not None and replacement.is_ready and digest == replacement.digest
-    else:
-        is_as_shown = reading.is_settled and digest == ImportPage(reading, {}, {}).digest
-    if not is_as_shown:
+    reading, replacement = actions.read_upload(importer, table)
+    if not reading.is_settled or shown != digest_of(reading, replacement):
         messages.warning(request, _why_another_look(table))
     elif importer.at_once is None or len(reading.records) <= importer.at_once:
         return _save(request, importer, table, reading, replacement)
     else:
-        actions.save_later(table, digest, replacing=is_replacing)
+        actions.save_later(table, shown)
     return redirect("table_import", table.pk)
 
 
@@ -101,23 +105,6 @@ def _why_another_look(table: TableImport) -> str:
             "Your spreadsheet may undo those corrections: check the preview again."
         ) % {"name": last.by.user.name, "file": last.file_name}
     return _("Nothing was imported yet. Your changes are in the preview: check it again.")
-
-
-def _read(importer: Importer, table: TableImport) -> Reading:
-    return importer.read(bytes(table.data), table.answers)
-
-
-def _imports_chosen(request: MemberRequest, importer: Importer) -> dict[str, str]:
-    """Which imports to replace: the button `compare` chooses all or none, else those that are ticked."""
-    if "compare" in request.POST:
-        return _all_earlier(importer) if request.POST["compare"] else {actions.REPLACES: ""}
-    ticked = request.POST.getlist(actions.REPLACES)
-    return {actions.REPLACES: ",".join(filter(IMPORT_ID.fullmatch, ticked))} if ticked else {}
-
-
-def _all_earlier(importer: Importer) -> dict[str, str]:
-    earlier = importer.imports().values_list("pk", flat=True) if isinstance(importer, ReplacingImporter) else ()
-    return {actions.REPLACES: ",".join(map(str, earlier))}
 
 
 def _saved_or_saving(request: MemberRequest, importer: Importer, table: TableImport) -> HttpResponse | None:
@@ -151,12 +138,14 @@ def _obstacle(importer: Importer, done: TableImport) -> str:
     return ""
 
 
-def _preview(
-    request: MemberRequest, importer: Importer, table: TableImport, reading: Reading, status: int = 200
-) -> HttpResponse:
-    replacement = actions.replacement_of(importer, table, reading)
+def _preview(request: MemberRequest, importer: Importer, table: TableImport, status: int = 200) -> HttpResponse:
+    reading, replacement = actions.read_upload(importer, table)
+    addition = None
+    if isinstance(importer, ReplacingImporter) and not replacement:
+        addition = AdditionPage(importer.repeats(reading), importer.standing())
     earlier, most_lost = actions.earlier_answers(table), None if "all" in request.GET else MOST_LOST
-    page = ImportPage(reading, table.answers, importer.remembered(), replacement, earlier, most_lost=most_lost)
+    remembered = importer.remembered()
+    page = ImportPage(reading, table.answers, remembered, replacement, earlier, addition=addition, most_lost=most_lost)
     errors = [(error.place, error.column, error.reason) for error in page.errors]
     context = {"table": table, "importer": importer, "page": page, "errors": errors}
     return render(request, "roster/table_import.html", context, status=status)
@@ -174,11 +163,34 @@ def _save(
         return redirect("table_import", table.pk)
     except Refusal as refusal:
         messages.error(request, str(refusal))
-        return _preview(request, importer, table, _read(importer, table), status=refusal.status)
+        return _preview(request, importer, table, status=refusal.status)
     link = reverse("table_import", args=[table.pk])
     undoable = format_html('{} <a href="{}">{}</a>', saved.message, link, _("Undo import"))
     messages.success(request, undoable if saved.undo or saved.removed else saved.message)
     return redirect(importer.back)
+
+
+@require_http_methods(["GET", "POST"])
+def replace_table_import(request: MemberRequest, number: int) -> HttpResponse:
+    """Take the corrected file that is to replace this import, and lead to its preview."""
+    by = request.membership
+    done = get_object_or_404(TableImport.objects.defer("data"), UNDO_TABLE_IMPORT.who(by), pk=number)
+    importer = importer_of(done, by)
+    if not isinstance(importer, ReplacingImporter) or not done.is_standing:
+        return redirect("table_import", number)
+
+    @transaction.atomic
+    def receive(*, file_name: str, data: bytes, **_typed: object) -> HttpResponse:
+        importer.prepare_replacing(done)
+        try:
+            return receive_table(importer, file_name, data, replaces=done)
+        except UnreadableTable as refusal:
+            raise ValidationError({"table": str(refusal)}) from refusal
+
+    form, facts = TableForm(posted(request), request.FILES or None), {"table": done, "importer": importer}
+    return answer(
+        request, receive, form, template="roster/replace_import.html", facts=facts, then=lambda preview: preview
+    )
 
 
 @require_POST

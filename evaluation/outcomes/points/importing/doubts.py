@@ -26,17 +26,13 @@ from evaluation.work.duty.transitions import DELETE_RECORD
 _LEAVE_OUT, _AGAIN = "不再导入", "重新导入"  # answers are kept, and read in either language
 
 
-def ask_about_row(
-    findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str], proposed: str = "", **facts: str
-) -> str | None:
+def _ask_about_row(findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str]) -> str | None:
     row = scored.row
     question = f"value:row:{scored.name[:16]} {row.day} {row.title[:20]} {choices[0]}:"  # the colon: not remembered
     if (answer := findings.answers.get(question)) in choices:
         return answer
-    reason %= {"name": scored.name, "day": date_format(date.fromisoformat(row.day)), "title": row.title, **facts}
-    findings.warn(
-        "refused", 0, reason=reason, question=question, choices="\n".join(choices), proposed=proposed, doubt=1
-    )
+    reason %= {"name": scored.name, "day": date_format(date.fromisoformat(row.day)), "title": row.title}
+    findings.warn("refused", 0, reason=reason, question=question, choices="\n".join(choices), doubt=1)
     return None
 
 
@@ -48,7 +44,7 @@ def without_deleted(congress_id: int, rows: Sequence[ScoredRow], findings: Findi
 
     def stays_out(scored: ScoredRow) -> bool:
         was_deleted = scored.is_new and (scored.row.mandate, scored.row.kind, scored.row.day) in deleted
-        return was_deleted and ask_about_row(findings, scored, reason, (_LEAVE_OUT, _AGAIN)) == _LEAVE_OUT
+        return was_deleted and _ask_about_row(findings, scored, reason, (_LEAVE_OUT, _AGAIN)) == _LEAVE_OUT
 
     return [scored for scored in rows if not stays_out(scored)]
 

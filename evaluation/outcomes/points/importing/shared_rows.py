@@ -39,7 +39,7 @@ def compare_shared(replacement: Replacement) -> None:
     others = shared_with(ledgers.values()) | {row.source.pk: ledgers[row.imported] for row in theirs}
     had = shared_with(replacement.replaced).keys() - records_behind(row.source for row in differences.known)
     dropped = [row for row in differences.gone if row.source.pk in others]
-    dropped += [row for row in theirs if row.source.pk in had and not replacement.in_part]
+    dropped += [row for row in theirs if row.source.pk in had]
     differences.gone = [row for row in differences.gone if row.source.pk not in others]
     for old in dropped:
         if new := next((new for new in differences.new if _corrects(new.source.row, old.source.row)), None):
@@ -98,8 +98,6 @@ def sharing_after(replacement: Replacement, rows: Iterable[ScoredRow]) -> tuple[
     if corrected:
         chosen = {done.pk for done in replacement.replaced}
         undo["alone"] = sorted({row.source.pk for row in replacement.stored if row.imported in chosen} - of_both)
-    if replacement.in_part:
-        return undo | {"shared": sorted(shared.union(before if changed else ()))}, False
     return undo | {"shared": sorted(shared & foreign)}, bool(passed or (before ^ shared) & foreign)
 
 

@@ -11,7 +11,6 @@ from django.views.decorators.http import require_http_methods
 from documents.forms.answering import answer_form, posted
 from evaluation.base.core.views import answer, only_who_may, year_asked
 from evaluation.base.roster.errors import UnreadableTable
-from evaluation.base.roster.models import TableImport
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.views.table_imports import receive_table
 from evaluation.outcomes.points import actions
@@ -20,8 +19,6 @@ from evaluation.outcomes.points.importers import BalancesImporter, LedgerImporte
 from evaluation.outcomes.points.importing.kept_files import year_of_totals
 from evaluation.outcomes.points.queries import table_of
 from evaluation.outcomes.points.transitions import ENTER, IMPORT_LEDGER
-
-MOST_IMPORTS = 20
 
 
 def _year(request: MemberRequest) -> int:
@@ -67,11 +64,10 @@ def import_ledger(request: MemberRequest, *, balances: bool = False) -> HttpResp
         except UnreadableTable as refusal:
             raise ValidationError({"table": str(refusal)}) from refusal
 
-    earlier = TableImport.objects.filter(congress=by.congress_id, kind=importer.kind, target__startswith=str(year))
     context = {
         "year": year,
         "balances": balances,
         "table_in_force": table_of(by.congress, year),
-        "imports": earlier.exclude(saved_at=None).defer("data").select_related("by__user")[:MOST_IMPORTS],
+        "kind": importer.kind,
     }
     return answer_form(request, receive, form, template="points/import.html", facts=context, then=lambda page: page)

@@ -20,11 +20,10 @@ from evaluation.base.core.drawings import qr
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.transitions import Transition
 from evaluation.base.core.views import answer, check_form, only_for, year_asked
-from evaluation.base.roster.models import Mandate, Membership, TableImport
+from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.requests import MemberRequest, printed_address, safe_path
 from evaluation.base.roster.seats.holding import seated
 from evaluation.base.roster.states import Role
-from evaluation.base.roster.templatetags.imports import MOST_SHOWN
 from evaluation.base.roster.views.table_imports import receive_table
 from evaluation.work.duty.actions import activities
 from evaluation.work.duty.actions import attendance as attendance_actions
@@ -142,11 +141,7 @@ def import_attendance_grid(request: MemberRequest) -> HttpResponse:
     def receive(*, table: UploadedFile, year: int, **_others: Any) -> HttpResponse:
         return receive_table(GridImporter(by, str(year)), table.name or "", table.read())
 
-    earlier = TableImport.objects.filter(congress=by.congress_id, kind=GridImporter.kind).exclude(saved_at=None)
-    context = {"imports": earlier.defer("data").select_related("by__user")[:MOST_SHOWN]}
-    return answer(
-        request, receive, form, template="duty/import_grid.html", facts=context, then=lambda page: page, edits=False
-    )
+    return answer(request, receive, form, template="duty/import_grid.html", then=lambda page: page, edits=False)
 
 
 @require_http_methods(["GET", "POST"])

@@ -76,6 +76,10 @@ class KnownRow:
     differing: list[str] = field(default_factory=list)
     as_written: str = ""
 
+    @property
+    def has_same_title(self) -> bool:
+        return squeezed(self.suggestion.title) == squeezed(self.record.values["title"])
+
 
 class ListCheck:
     """Adds its findings to the reading, and collects the good rows in `listed`. Queries do not grow with rows.
@@ -249,7 +253,7 @@ class ListCheck:
         record, suggestion = known.record, known.suggestion
         self.known.append(known)
         is_paired = suggestion.pk in self._paired_ids
-        if is_paired or squeezed(suggestion.title) == squeezed(record.values["title"]):
+        if is_paired or known.has_same_title:
             is_marked = known.is_key and not suggestion.supervision and suggestion.state in ACCEPTED
             if is_marked and (supervision := self._supervision()):
                 self.keys.append((suggestion, supervision, str(record.values.get("supervisor") or "")))

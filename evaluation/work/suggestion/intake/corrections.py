@@ -170,16 +170,14 @@ class ListComparison:
             *rows.filter(used).values_list("pk", flat=True),
         }
 
-    def rows(self) -> tuple[list[Row], list[Row]]:
-        """Return the stored rows and the numbers in the list, which tell the imports that it seems to correct."""
+    def rows(self) -> list[Row]:
+        """Return the stored rows, each with the import that has it."""
         stored = []
         for pk, each in self.stored.items():
             row = _row(each.suggestion.number, each.particulars, each)
             row.imported, row.stays = self._made[pk][0], _("Its handling has gone on") * (pk in self._gone_on)
             stored.append(row)
-        numbers = [each.number for each in self.checking.listed]
-        numbers += [known.suggestion.number or 0 for known in self.checking.known if known.suggestion.pk in self.stored]
-        return stored, [Row(number, (), "", ()) for number in numbers]
+        return stored
 
 
 def pair_rows(checking: ListCheck, stored: Collection[StoredSuggestion]) -> dict[int, StoredSuggestion]:
@@ -238,8 +236,11 @@ def _said(known: KnownRow, stored: StoredSuggestion, checking: ListCheck) -> Par
     if not checking.lists_supporting_units:
         units = _with_others(units, before.units)
     raisers = known.mandates if checking.lists_co_signers else _with_others(known.mandates, before.mandates)
-    accepted_on = intake.accepted_on or (before.accepted_on if before.accepted_on > before.raised_on else None)
-    handed_over_on = (values["handed_over_on"] or intake.handed_over_on) if units else None
+    accepted_on = before.accepted_on if before.accepted_on > before.raised_on else None
+    assigned_on = before.handed_over_on or intake.handed_over_on
+    if checking.reading.replacing:  # only then do the days that come with the upload correct the stored ones
+        accepted_on, assigned_on = intake.accepted_on or accepted_on, intake.handed_over_on or assigned_on
+    handed_over_on = (values["handed_over_on"] or assigned_on) if units else None
     texts = IntakeFile.objects.filter(pk__in=known.files).exclude(text="").values_list("text", flat=True)
     text = "\n".join(texts if known.files else ()) or ("" if stored.scans else values["text"])
     mandates = raisers[0], *sorted(raisers[1:], key=lambda mandate: mandate.pk)

@@ -33,9 +33,8 @@ def clerk(people):
 @pytest.mark.parametrize("day", [9, 18, 29])
 def test_a_whole_column_corrects_the_day_once_the_clerk_says_so(clerk, day):
     preview = column(clerk, f"9月{day}日水利视察")
-    preview.hurry()
-    assert days() == [19]
-    preview.answer(SAME).post(in_part="yes").replace()
+    assert not preview.page.can_add
+    preview.answer(SAME).replace()
     assert days() == [day]
 
 
@@ -47,17 +46,15 @@ def test_a_title_that_recurs_is_not_asked_about_every_month(clerk):
     assert column(clerk, "12月2日水利视察").page.value_questions
 
 
-def test_some_rows_move_no_day_and_the_pages_say_so(clerk):
-    preview = column(clerk, "9月18日水利视察", MARKS[:1]).answer(SAME).post(in_part="yes")
-    page = clerk.get(preview.url).text
-    assert "表中只有部分代表" in page
-    assert "“水利视察”，2025年9月19日" in page
-    assert "保持不变" in preview.replace().summary
+def test_a_column_that_is_added_moves_no_day(clerk):
+    preview = column(clerk, "9月18日水利视察", MARKS[:1]).answer(SAME)
+    assert "“水利视察”，2025年9月19日" in clerk.get(preview.url).text
+    preview.add()
     assert days() == [19]
 
 
 def test_a_clerk_is_told_whose_import_came_between(people, clerk):
-    mine = column(clerk, "9月19日水利视察", [("唐小溪", "缺席"), MARKS[1]])
+    mine = column(clerk, "9月19日水利视察", [("唐小溪", "缺席"), MARKS[1]]).replacing()
     colleague = sign_in(join(make_user("colleague", "经办乙"), people.town, Role.ORGANISER))
     column(colleague, "9月19日水利视察", [MARKS[0], ("苏映荷", "出席")]).replace()
     page = clerk.post(mine.url, {"replace": mine.page.replacement.digest}, follow=True)

@@ -77,7 +77,7 @@ def test_a_corrected_signer_is_warned_of_likewise(people, clerk):
 
 def test_another_session_s_list_is_not_offered(clerk):
     upload(clerk, LAMPS).add()
-    assert upload(clerk, LAMPS, series="四次会议").page.replacement is None
+    assert upload(clerk, LAMPS, series="四次会议").page.addition.repeats.count == 0
 
 
 def test_a_session_in_other_words_does_not_double_its_list(clerk):
@@ -120,6 +120,20 @@ def test_a_handling_list_needs_only_what_identifies_its_suggestions(clerk, head,
     head, row = (*head, "答复日期", "答复内容"), (*row, "2026-04-01", "已修")
     upload(clerk, row, head=head, series=series, raised_on="").add()
     assert (Reply.objects.get().suggestion.title, titles()) == (LAMPS[1], [LAMPS[1], BUS[1]])
+
+
+def test_a_list_that_is_added_corrects_only_what_it_states_and_is_undone_first(clerk):
+    first = upload(clerk, LAMPS, BUS, handed_over_on="2026-02-02").add()
+    before = everything()
+    preview = upload(clerk, (1, "市政局"), (2, ""), head=("编号", "承办单位"), handed_over_on="2026-03-01")
+    (row,) = preview.page.overwritten
+    assert [[text for text, differs in cells if differs] for cells in (row.before, row.after)] == [
+        [LAMPS[3]],
+        ["市政局"],
+    ]
+    done = preview.add()
+    assert (sorted(units()), titles()) == (["市政局", BUS[3]], [LAMPS[1], BUS[1]])
+    assert (undo(clerk, first), undo(clerk, done), everything()) == (409, 302, before)
 
 
 def test_a_worker_replaces_a_long_list(clerk, monkeypatch):
@@ -205,7 +219,8 @@ def test_a_later_reply_after_an_unsatisfied_rating_is_a_second_one(clerk, way, t
 def test_a_later_day_that_is_still_rated_unsatisfied_is_asked_about_before_either_way_of_saving(clerk, answer, count):
     overview(clerk, *UNSATISFIED).add()
     preview = overview(clerk, "2026-04-11", *UNSATISFIED[1:])
-    assert (preview.page.can_add, preview.page.replacement.is_ready) == (False, False)
+    assert not preview.page.can_add
+    assert not preview.replacing().page.replacement.is_ready
     preview.answer(answer).replace()
     assert rounds() == (["B"] * count, ["not"] * count)
 
@@ -366,8 +381,8 @@ def test_a_list_adds_the_assignment_and_the_reply_at_once(clerk):
 
 def test_a_corrected_day_out_of_order_is_refused(clerk):
     send(clerk).add()
-    assert not send(clerk, {"交办日期": "2026-04-02"}).page.replacement.is_ready
-    assert not send(clerk, raised_on="2026-02-03").page.replacement.is_ready
+    assert not send(clerk, {"交办日期": "2026-04-02"}).replacing().page.replacement.is_ready
+    assert not send(clerk, raised_on="2026-02-03").replacing().page.replacement.is_ready
 
 
 def test_a_correction_is_not_undone_under_a_later_step(people, clerk):
@@ -381,7 +396,7 @@ def test_a_correction_is_not_undone_under_a_later_step(people, clerk):
 def test_no_row_takes_the_number_of_a_suggestion_that_stays(people, clerk):
     upload(clerk, LAMPS, BUS).add()
     office.name_key(suggestion=Suggestion.objects.get(number=1), by=people.insider, supervision="chair", supervisor="")
-    assert not upload(clerk, (1, *BUS[1:])).page.replacement.is_ready
+    assert not upload(clerk, (1, *BUS[1:])).replacing().page.replacement.is_ready
 
 
 @pytest.mark.parametrize("way", ["add", "replace"])
@@ -404,7 +419,7 @@ def test_a_later_reply_of_the_same_category_is_asked_about_by_its_number(clerk):
     overview(clerk, "2026-04-01", "B", "满意").add()
     preview = overview(clerk, "2026-11-01", "B", "满意")
     assert ["1号" in question.label for question in preview.page.value_questions] == [True]
-    assert "11月1日" in str(preview.answer("再次答复").page.changes.rows[0].after)
+    assert "11月1日" in str(preview.replacing().answer("再次答复").page.changes.rows[0].after)
     assert "4月1日" in str(preview.page.changes.rows[0].before)
     preview.replace()
     assert rounds()[0] == ["B", "B"]

@@ -226,11 +226,11 @@ def test_a_rating_that_nobody_gave_stays_unknown(people, clerk, heading, given, 
 def test_an_overview_names_what_differs_from_the_record(clerk):
     confirm(clerk, upload(clerk, ROWS))
     changed = [(*ROWS[0][:-1], "基本满意"), ROWS[1], (*ROWS[2][:7], "3月1日", "A", None, "满意")]
-    adding = clerk.post(upload(clerk, changed).request["PATH_INFO"], {"compare": ""}, follow=True)
-    said = {each.row: reason_of(each) for each in adding.context["page"].reading.warnings}
-    assert "代表满意度：表中为基本满意，系统中为满意" in said[3]
-    assert "表中" not in said[4]
-    assert all(text in said[5] for text in ("2026年3月1日", "2026年4月1日", "表中为A，系统中为C", "不满意"))
+    page = upload(clerk, changed).context["page"]
+    corrected, left_out = str(page.overwritten), str(page.addition.differing)
+    assert "代表满意度：表中为基本满意，系统中为满意" in corrected
+    assert "第2号" not in corrected + left_out
+    assert all(text in corrected for text in ("2026年3月1日", "2026年4月1日", "表中为A，系统中为C", "不满意"))
 
 
 @pytest.mark.slow

@@ -138,10 +138,11 @@ class Upload:
     def save(self, way):
         """Return the findings that stand in the way, if any do."""
         while True:
-            reading, replacement = self.importer.read(self.data, self.answers), None
-            if way != "add":
-                earlier = self.importer.imports().values_list("pk", flat=True)
-                replacement = self.importer.replacement(reading, earlier)
+            replacement = None
+            if way == "replace":
+                earlier = [done.pk for done in self.importer.standing()]
+                replacement = self.importer.replacement(self.data, self.answers, earlier)
+            reading = replacement.reading if replacement else self.importer.read(self.data, self.answers)
             page = ImportPage(reading, {}, {}, replacement)
             offered = {question.key: dict(question.choices) for question in page.value_questions}
             answers = {key: answer for key in offered for answer in ANSWERS if answer in offered[key]}
@@ -150,7 +151,7 @@ class Upload:
             self.answers |= answers
         if not page.reading.is_settled:
             return page.reading.findings.all
-        save_upload(self.importer, self.table, reading, replacement if page.changes else None)
+        save_upload(self.importer, self.table, reading, replacement)
         return None
 
 

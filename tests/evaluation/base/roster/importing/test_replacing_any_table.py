@@ -7,16 +7,19 @@ import os
 from contextlib import contextmanager
 from dataclasses import dataclass
 from random import Random
+from types import SimpleNamespace
 
 import pytest
 import time_machine
 from django.db import transaction
+from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.module_loading import autodiscover_modules
 
 from evaluation.base.roster.hooks import IMPORTERS
 from evaluation.base.roster.importing.replacing import ReplacingImporter
 from evaluation.base.roster.models import PriorReport
+from evaluation.base.roster.templatetags.imports import recent_imports
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
 from evaluation.outcomes.appraisal.models import Rating, YearOutcome
@@ -157,7 +160,7 @@ def test_replacing_gives_the_totals_of_the_new_file_alone_and_undoing_those_befo
         assert alone[0] != alone[1] or alone[1] != alone[2]
         before, imports = stored(people), [preview(files[0]).add()]
         for rows, expected in zip(files[1:], alone[1:], strict=True):
-            imports.append(preview(rows).post(compare="all").answer(*ANSWERS).replace())
+            imports.append(preview(rows).replace())
             assert stored(people) == expected
         for done, expected in zip(imports[::-1], (alone[1], alone[0], before), strict=True):
             assert not done.has_undo or undo(clerk, done) == 302
@@ -165,7 +168,7 @@ def test_replacing_gives_the_totals_of_the_new_file_alone_and_undoing_those_befo
 
 
 @pytest.mark.parametrize("name", replacing_kinds())
-def test_a_part_of_the_file_corrects_its_rows_and_leaves_the_others(people, name):
+def test_an_upload_adds_and_a_repeated_row_is_asked_about_with_nothing_preselected(people, name):
     with time_machine.travel("2026-11-20 09:00+08:00"):
         adopt(people, "shigu")
         clerk, kind = sign_in(people.insider), kind_of(name, people)
@@ -174,15 +177,50 @@ def test_a_part_of_the_file_corrects_its_rows_and_leaves_the_others(people, name
             return Preview(clerk, kind.address, [kind.head, *rows], kind.field, **dict(kind.sent)).answer(*ANSWERS)
 
         first, second = ([choices[place] for choices in kind.cells] for place in (0, 1))
-        corrected = [*first[:-1], next(cell for cell in kind.cells[-1] if cell != first[-1])]
         with tried():
-            preview(corrected, second).add()
+            preview(first, second).add()
+            both = stored(people)
+        done = preview(first).add()
+        with tried():
+            other = preview(second)  # under the same name
+            assert (other.page.addition.repeats.count, other.page.replacement) == (0, None)
+            other.add()
+            assert stored(people) == both
+        grown = preview(first, second)
+        repeats, form = grown.page.addition.repeats, clerk.get(grown.url).text.partition('id="repeats"')[2]
+        assert repeats.count == repeats.others > 0
+        assert grown.page.addition.sources == [(done, repeats.count)]
+        assert 'name="confirm"' in form
+        assert 'class="primary"' not in form
+        grown.add()
+        assert stored(people) == both
+        assert not preview(first, second).add().has_undo
+
+
+@pytest.mark.parametrize("name", replacing_kinds())
+def test_each_import_has_its_own_button_to_replace_it(people, name):
+    with time_machine.travel("2026-11-20 09:00+08:00"):
+        adopt(people, "shigu")
+        clerk, kind = sign_in(people.insider), kind_of(name, people)
+        first, second = ([choices[place] for choices in kind.cells] for place in (0, 1))
+
+        def add(*rows):
+            preview = Preview(clerk, kind.address, [kind.head, *rows], kind.field, **dict(kind.sent))
+            return preview.answer(*ANSWERS).add()
+
+        with tried():
+            add(first)
             expected = stored(people)
-        preview(first, second).add()
-        before = stored(people)
-        part = preview(corrected).post(in_part="yes").answer(*ANSWERS).replace()
-        assert stored(people) == expected != before
-        with tried():
-            preview(first, second).replace()
-            assert stored(people) == before
-        assert (undo(clerk, part), stored(people)) == (302, before)
+        done = add(first, second)
+        address = reverse("replace_table_import", args=[done.pk])
+        listing = render_to_string("roster/recent_imports.html", recent_imports(context_of(people), name, done.target))
+        assert address in listing
+        preview = Preview(clerk, address, [kind.head, first]).answer(*ANSWERS)
+        assert preview.page.replacement.replaced == [done]
+        preview.replace()
+        assert stored(people) == expected
+        assert clerk.get(address).url == reverse("table_import", args=[done.pk]), "it is replaced only once"
+
+
+def context_of(people):
+    return {"request": SimpleNamespace(membership=people.insider)}

@@ -100,7 +100,7 @@ def test_a_preview_names_what_it_replaces_and_who_may_be_meant(people, signed_in
     preview = upload(browser, address, "table", "姓名,考勤\n唐小溪,出席\n苏映荷,缺席\n温向洋,出席")
     page = browser.get(preview).context["page"]
     assert [error.reason for error in page.errors] == ["名册中没有温向洋。相近的姓名：温向阳。"]
-    page = browser.post(preview, {"cell:4:name": "温向阳", "compare": ""}, follow=True).context["page"]
+    page = browser.post(preview, {"cell:4:name": "温向阳"}, follow=True).context["page"]
     assert [(row.name, row.after[-1]) for row in page.overwritten] == [("苏映荷", ("无故缺席", True))]
     confirm(browser, upload(browser, address, "table", "姓名,考勤\n唐小溪,迟到"))
     assert activity.attendances.get(presence="partly").spoke, "a list without 发言 says nothing about it"

@@ -31,6 +31,7 @@ from tests.evaluation.base.roster.importing.test_table_imports import confirm, u
 from tests.evaluation.outcomes.figures.term.office import AGAIN, HEAD, LIST, VOTES, send
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import make_deputy
+from tests.replacing import choose_all
 from workflows.rehearsal.earlier_reports import bring_in_earlier_reports
 
 
@@ -131,8 +132,8 @@ def test_deputies_who_have_left_are_taken_in_by_one_choice_each_and_go_with_the_
     preview = upload(office, reverse("import_reports"), "table", table)
     questions = office.get(preview).context["page"].value_questions
     office.post(preview, {question.key: question.choices[0][0] for question in questions})
-    page = office.get(preview).context["page"]
-    office.post(preview, {button: page.digest if button == "confirm" else page.replacement.digest})
+    page = choose_all(office, preview) if button == "replace" else office.get(preview).context["page"]
+    office.post(preview, {button: page.digest})
     former = PriorReport.objects.filter(mandate__ended_on=date(2025, 12, 31))
     assert sorted(former.values_list("mandate__deputy__name", "year")) == [
         ("何望川", 2025),

@@ -10,6 +10,7 @@ from evaluation.outcomes.figures.importers import ReportsImporter
 from evaluation.outcomes.figures.term.columns import REPORTS
 from tests.evaluation.base.roster.importing.test_table_imports import confirm, undo, upload
 from tests.evaluation.outcomes.figures.term.office import LIST, send
+from tests.replacing import choose_all
 
 HEAD = "2024年述职\n姓名,性别,选区,日期,应到,参评人数,满意,不满意,满意率,选民意见,小组意见,备注\n"
 
@@ -80,7 +81,7 @@ def test_the_office_says_whether_other_words_are_a_finished_problem(people, sign
     send(office, LIST)
     reports.update(is_settled=True, is_dropped=True)
     preview = upload(office, reverse("import_reports"), "table", LIST.replace("不够经常", words).replace("-15", "-16"))
-    questions = office.get(preview).context["page"].value_questions
+    questions = choose_all(office, preview).value_questions
     assert len(questions) == (choice is not None)
     office.post(preview, {question.key: question.choices[choice][0] for question in questions})
     office.post(preview, {"replace": office.get(preview).context["page"].replacement.digest})

@@ -16,6 +16,7 @@ from tests.evaluation.base.roster.importing.test_table_imports import confirm, u
 from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.evaluation.outcomes.figures.term.office import HEAD, LIST, printed, send
 from tests.factories import make_assessment, make_plan
+from tests.replacing import replace_all
 
 VOTES = [["满意", 12], ["基本满意", 10], ["不满意", 8]]
 STORED = {
@@ -55,7 +56,7 @@ def answer(clerk, preview, place):
 
 def replace_with(clerk, table):
     preview = preview_of(clerk, table)
-    clerk.post(preview, {"replace": clerk.get(preview).context["page"].replacement.digest})
+    replace_all(clerk, preview)
 
 
 @pytest.mark.parametrize(

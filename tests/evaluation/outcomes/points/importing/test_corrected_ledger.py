@@ -90,19 +90,16 @@ def test_what_was_entered_or_struck_by_hand_stays(people, clerk):
     assert (points(people), Record.objects.get(pk=by_hand.pk).state) == (3 + 5, "verified")
 
 
-def test_only_the_import_that_shares_rows_is_proposed_and_another_can_be_ticked(people, clerk):
-    may = ledger(clerk, FIRST[:2], "5月.csv").add()
-    other_month = ledger(clerk, FIRST[2:], "6月.csv")
-    assert other_month.page.changes is None
-    june = other_month.add()
-    preview = ledger(clerk, FIRST[:1], "5月改.csv")
-    assert (preview.page.changes.offered, preview.page.changes.totals) == (
-        [(may, True), (june, False)],
-        [(ME, "18", "15")],
-    )
-    preview.post(replaces=["", may.pk, june.pk], replace=preview.page.replacement.digest)
+def test_a_file_of_the_same_name_is_added_and_the_clerk_can_tick_several_imports(people, clerk):
+    may, june = ledger(clerk, FIRST[:2]).add(), ledger(clerk, FIRST[2:]).add()
+    assert points(people) == 18
+    preview = ledger(clerk, FIRST[:1]).post(instead=may.pk)
+    assert preview.page.changes.offered == [(may, True), (june, False)]
+    assert preview.page.changes.totals == [(ME, "18", "15")]
+    preview.post(replaces=["", may.pk, june.pk], replace=preview.page.digest)
     assert points(people) == 18, "what other ticks do is seen first"
-    preview.replace()
+    assert preview.post(replaces=["", may.pk], instead="").page.can_add
+    preview.replacing(may, june).replace()
     assert points(people) == 5
 
 
@@ -116,7 +113,7 @@ def test_a_replacement_is_not_undone_under_a_later_import_that_brought_its_rows_
 
 def test_a_preview_that_a_later_decision_outdated_saves_nothing(people, clerk):
     ledger(clerk, FIRST).add()
-    stale = ledger(clerk, FIRST[:1])
+    stale = ledger(clerk, FIRST[:1]).replacing()
     strike_record(record=Record.objects.get(day=date(2025, 6, 1)), by=people.insider, reason="no_evidence")
     assert (stale.replace().saved_at, points(people)) == (None, 13)
 
@@ -124,7 +121,7 @@ def test_a_preview_that_a_later_decision_outdated_saves_nothing(people, clerk):
 def test_a_published_quarter_is_named_and_keeps_its_points(people, clerk):
     ledger(clerk, FIRST).add()
     quarter = publish_quarter(quarter=show(people, 2), by=people.insider)
-    preview = ledger(clerk, FIRST[:1])
+    preview = ledger(clerk, FIRST[:1]).replacing()
     assert ["已公布" in note for note in preview.page.replacement.notes] == [True]
     preview.replace()
     assert (quarter.lines.get(mandate=people.deputy_mandate).points, points(people)) == (13, 5)
@@ -166,7 +163,7 @@ def test_replacing_a_ledger_mends_a_session_that_scores_twice(people, clerk):
     importer = LedgerImporter(people.insider, "2025")  # as an earlier release saved it, without the question
     table = keep_upload(importer, "台账.csv", csv_of(HEAD, *SESSION))
     save_upload(importer, table, importer.read(bytes(table.data)), None)
-    preview = ledger(clerk, SESSION).answer("同一次活动")
+    preview = ledger(clerk, SESSION).replacing().answer("同一次活动")
     assert preview.page.changes.totals == [(ME, "70", "35")]
     preview.replace()
     assert points(people) == 35
@@ -211,14 +208,6 @@ def test_the_year_of_a_file_decides_what_it_replaces_whichever_year_s_page_took_
 def test_a_ledger_that_was_filed_under_the_next_year_is_still_offered(clerk):
     TableImport.objects.filter(pk=ledger(clerk, FIRST).add().pk).update(target="2026")
     assert ledger(clerk, FIRST[1:]).changes == [("删除", ME)]
-
-
-def test_adding_waits_for_the_question_that_holds_up_replacing(clerk):
-    ledger(clerk, CORRECTED).answer("以积分表为准").add()
-    preview = ledger(clerk, [*CORRECTED[:2], SESSION[0]])
-    assert preview.page.value_questions
-    assert 'name="confirm"' not in clerk.get(preview.url).text
-    assert preview.answer("以积分表为准").page.can_add
 
 
 def test_the_last_file_s_answer_is_proposed_but_not_taken_unseen(clerk):
@@ -271,19 +260,14 @@ def test_a_group_on_its_first_row_alone_tells_namesakes_apart():
     assert names("青山街道", "", "青山街道", "人民街道", "") == [None, None]
 
 
-def test_one_row_with_another_quantity_is_offered_as_a_correction(people, clerk):
-    address, head = reverse("import_ledger", query={"year": 2025}), (*HEAD[:3], "数量")
-    Preview(clerk, address, [head, *((*row[:3], 2) for row in FIRST)]).add()
-    Preview(clerk, address, [head, (*FIRST[1][:3], 1)], name="更正.csv").hurry()
-    assert sorted(Record.objects.filter(state="verified").values_list("quantity", flat=True)) == [1, 2, 2, 2]
-
-
-def test_one_groups_grid_leaves_the_other_group_and_what_was_corrected_by_hand(people, clerk):
+def test_one_groups_grid_leaves_the_other_group_and_shows_what_it_overwrites(people, clerk):
     head, names = ("姓名", "1月20日人代会", "5月12日视察"), (ME, "苏映荷", "温向阳", "阿依古丽·买买提")
     grid(clerk, head, *((name, "出席", "缺席") for name in names)).add()
     Attendance.objects.filter(mandate=people.deputy_mandate).update(presence="present")
-    grid(clerk, head, (ME, "出席", "缺席"), (names[1], "出席", "出席")).hurry()
-    assert sorted(Attendance.objects.values_list("presence", flat=True)) == ["absent"] * 2 + ["present"] * 6
+    preview = grid(clerk, head, (ME, "出席", "缺席"), (names[1], "出席", "出席"))
+    assert sorted(row.name for row in preview.page.overwritten) == [ME, names[1]]
+    preview.add()
+    assert sorted(Attendance.objects.values_list("presence", flat=True)) == ["absent"] * 3 + ["present"] * 5
 
 
 @pytest.mark.parametrize("way", ["add", "replace"])
@@ -295,31 +279,10 @@ def test_a_row_that_somebody_deleted_returns_only_if_the_office_says_so(people, 
     assert points(people) == total
 
 
-@pytest.mark.parametrize(("answer", "days"), [("更正5月8日的记录", [1, 9]), ("另一条记录", [1, 8, 9])])
-def test_a_few_rows_are_asked_whether_they_correct_a_day(clerk, answer, days):
-    ledger(clerk, FIRST).add()
-    done = ledger(clerk, CORRECTED[1:], "更正.csv").post(in_part="yes").answer(answer).replace()
-    assert sorted(record.day.day for record in Record.objects.filter(state="verified", day__month=5)) == days
-    assert done.file_name == ("更正.csv" if answer == "另一条记录" else "台账.csv + 更正.csv")
-
-
 def test_a_part_of_a_grid_renames_no_activity(clerk):
     grid(clerk, ("姓名", "5月12日视察河道"), (ME, "缺席"), ("苏映荷", "出席")).add()
-    grid(clerk, ("姓名", "5月12日视察"), (ME, "出席")).answer("视察河道").post(in_part="yes").replace()
+    grid(clerk, ("姓名", "5月12日视察"), (ME, "出席")).answer("视察河道").add()
     assert Activity.objects.values_list("title", "came").get() == ("视察河道", 2)
-
-
-@pytest.mark.parametrize("earlier", [FIRST, FIRST[1:2]])
-def test_one_row_with_a_later_day_is_neither_added_nor_moved_unasked(people, clerk, earlier):
-    ledger(clerk, earlier).add()
-    before, preview = (
-        list(Record.objects.values_list("day", "state")),
-        ledger(clerk, [(ME, "8月5日", "走访选民", 3)], "一行.csv"),
-    )
-    preview.hurry()
-    assert list(Record.objects.values_list("day", "state")) == before
-    preview.post().answer("更正5月8日的记录").hurry()
-    assert (points(people), Record.objects.filter(day__month=8).count()) == (sum(row[3] for row in earlier), 1)
 
 
 def test_a_row_that_repeats_an_activity_is_no_other_work_in_the_duty_file(people, clerk):

@@ -19,6 +19,7 @@ from evaluation.work.duty.models import Record
 from tests.evaluation.outcomes.points.office import adopt, confirm, enter, points, upload
 from tests.evaluation.outcomes.points.test_quarters import show
 from tests.people import sign_in
+from tests.replacing import choose_all
 from workflows.jobs.run import run_due
 
 HEADING = ("姓名", "日期", "项目")
@@ -228,7 +229,7 @@ def test_a_row_that_comes_again_with_another_score_is_named(people, first, secon
     if first:
         clerk.post(address, {"value:figures:分值:": "以台账为准"})
     confirm(clerk, address)
-    adding = clerk.post(preview(second), {"compare": ""}, follow=True)
+    adding = clerk.get(preview(second))
     assert (f"第2行{name}" in adding.text) == (first != second)
 
 
@@ -253,9 +254,9 @@ def test_the_advice_on_correcting_a_score_works_where_the_import_cannot_be_undon
     done = TableImport.objects.get()
     appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
     finalise_appraisal(appraisal=appraisal, by=people.insider)
-    assert "“替换此前的导入”" in clerk.get(reverse("table_import", args=[done.pk])).text
+    assert "“用更正后的表格替换”" in clerk.get(reverse("table_import", args=[done.pk])).text
     preview = scored(3)
-    replacement = clerk.get(preview).context["page"].replacement
+    replacement = choose_all(clerk, preview).replacement
     assert ["2025年度考核结果已经确定" in note for note in replacement.notes] == [True]
     final = list(appraisal.deputy_appraisals.values_list("total", flat=True))
     clerk.post(preview, {"replace": replacement.digest})

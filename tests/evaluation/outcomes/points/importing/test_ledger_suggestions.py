@@ -48,11 +48,12 @@ def test_a_row_long_after_a_listed_one_is_asked_about_once(clerk, people, answer
     if ledger_came_first:
         ledger(clerk).add()
     listed(people.deputy_mandate)
-    preview = ledger(clerk)
+    preview = ledger(clerk).replacing() if ledger_came_first else ledger(clerk)
     (question,) = preview.page.value_questions
     assert "第2行唐小溪已登记2025年1月20日“修路”" in question.label
     assert not preview.page.can_add
-    preview.answer(answer).hurry()
+    preview.answer(answer)
+    (preview.replace if ledger_came_first else preview.add)()
     assert points(people) == total
     again = ledger(clerk)
     assert (again.page.value_questions, again.changes) == ([], [])

@@ -176,24 +176,22 @@ def test_a_forgotten_row_can_be_added_to_a_sum_and_stays_so(clerk, people, perio
     assert (whole.page.value_questions, whole.changes) == ([], [])
 
 
-@pytest.mark.parametrize(("day", "proposed"), [("12月18日", "另一条记录"), ("6月9日", "")])
-def test_a_row_of_a_distant_day_is_proposed_as_another(clerk, day, proposed):
-    ledger(clerk, (ME, "5月9日", 1, "", "")).add()
-    (question,) = ledger(clerk, (ME, day, 1, "", "")).post(in_part="yes").page.value_questions
-    assert question.proposed == proposed
-
-
 @pytest.mark.parametrize("order", ["together", "longer first", "shorter first"])
 @pytest.mark.parametrize("shorter", ["一季度", "二季度"])
 @pytest.mark.parametrize(("answers", "total"), [((INCLUDES, AMONG), 15), ((BESIDES,), 25)])
 def test_two_periods_follow_the_answer_in_any_order(clerk, people, order, shorter, answers, total):
     rows = [(ME, "1-6月", 3, "", 15), (ME, shorter, 2, "水库", 10)]
     files = {"together": [rows], "longer first": zip(rows), "shorter first": zip(rows[::-1])}
-    for file in files[order]:
-        ledger(clerk, *file).answer(*answers, OWN).add()
+    imports = [ledger(clerk, *file).answer(*answers, OWN).add() for file in files[order]]
     assert points(people) == total
-    whole = ledger(clerk, *rows)
-    assert whole.answer(*answers).changes == []
+    whole = ledger(clerk, *rows).replacing(*imports).answer(*answers)
+    assert (whole.page.changes.unchanged + whole.page.changes.counts["changed"], whole.page.changes.totals) == (2, [])
+
+
+def test_a_later_sum_for_the_year_replaces_the_earlier_one(clerk, people):
+    ledger(clerk, (ME, "11月10日", 4, "全年4次", 20)).answer(OWN).add()
+    ledger(clerk, (ME, "12月20日", 5, "全年5次", 25)).answer(OWN).replace()
+    assert points(people) == 25
 
 
 def test_a_corrected_sum_is_not_asked_whether_it_includes_itself(clerk):
@@ -227,29 +225,12 @@ def test_an_item_is_proposed_only_for_taking_part_in_one_kind(clerk, item, propo
     [
         (("12月10日", 4, "全年4次", 20), ("12月20日", 1, "扫雪", 5), 25),
         (("三季度", 3, "", 15), ("9月30日", 1, "水库", 5), 15),
-        (("11月10日", 4, "全年4次", 20), ("12月20日", 5, "全年5次", 25), 25),
     ],
 )
 def test_a_supplement_beside_a_sum(clerk, people, first, later, total):
     ledger(clerk, (ME, *first)).answer(OWN).add()
-    ledger(clerk, (ME, *later)).post(in_part="yes").answer(AMONG, OWN).replace()
+    ledger(clerk, (ME, *later)).answer(AMONG, OWN).add()
     assert points(people) == total
-
-
-@pytest.mark.parametrize(
-    ("later", "answer", "total"),
-    [
-        (("6月30日", 1, "水库", 5), "另一条记录", 20),
-        (("二季度", 3, "", 15), "另一条记录", 30),
-        (("6月30日", 1, "水库", 5), "更正6月30日的记录", 5),
-        (("上半年", 4, "视察4次", 20), "", 20),
-    ],
-)
-def test_a_supplement_in_other_words_replaces_a_count_only_when_told(clerk, people, later, answer, total):
-    grid(clerk).add()
-    ledger(clerk, (ME, "上半年", 3, "视察3次", 15)).answer(BESIDES, OWN).add()
-    ledger(clerk, (ME, *later)).post(in_part="yes").answer(BESIDES, OWN, answer).replace()
-    assert points(people) == total + 2 * BY_TABLE
 
 
 @pytest.mark.parametrize("repeated", [0, 1])
@@ -260,27 +241,9 @@ def test_a_supplement_outlasts_the_correction_of_the_ledger(clerk, people, repea
 
     kept = [(OTHER, f"{month}月9日") for month in range(1, 7)]
     sent("台账.csv", *kept, (ME, "8月9日")).add()
-    sent("补充.csv", *kept[:repeated], (ME, "11月6日")).post(in_part="yes").answer("另一条记录").replace()
-    sent("台账2.csv", *kept, (OTHER, "8月9日")).hurry()
+    sent("补充.csv", *kept[:repeated], (ME, "11月6日")).add()
+    sent("台账2.csv", *kept, (OTHER, "8月9日")).replace()
     assert Record.objects.get(mandate=people.deputy_mandate, state="verified").day == date(2025, 11, 6)
-
-
-def test_a_ledger_that_lacks_some_rows_asks_about_one_that_went_to_another_deputy(clerk, people):
-    kept = [(OTHER, f"{month}月9日", 1, "", "") for month in range(1, 10)]
-    ledger(clerk, *kept, (ME, "11月6日", 1, "水库", "")).add()
-    preview = ledger(clerk, *kept[:6], (OTHER, "11月6日", 1, "水库", ""))
-    assert (preview.page.changes.is_likely, preview.page.changes.contradicts) == (False, True)
-    assert preview.post(in_part="yes").answer(f"更正{ME}的记录").changes == [("修改", f"{ME} → {OTHER}")]
-    preview.replace()
-    assert (points(people), Record.objects.filter(state="verified").count()) == (0, 10)
-
-
-def test_a_colleague_s_file_of_the_same_name_is_not_replaced_along(clerk, people):
-    rows = [(ME, f"{month}月9日", 1, "", "") for month in range(1, 7)]
-    own, other = ledger(clerk, *rows).add(), ledger(clerk, (OTHER, "11月6日", 1, "", "")).add()
-    other.by = people.colleague
-    other.save()
-    assert ledger(clerk, *rows[1:]).page.replacement.replaced == [own]
 
 
 def test_a_running_half_year_can_include_a_quarter_that_is_imported_later(people):
@@ -405,17 +368,6 @@ def test_in_january_the_appraisal_proposes_the_year_that_has_the_points(clerk, p
             assert sign_in(people.insider).get("/appraisals/").context["form"].initial["year"] == year
 
 
-def test_one_shared_row_does_not_make_another_ledger_a_correction(clerk):
-    shared = (ME, "11月6日", 1, "", "")
-    first, second = ([(OTHER, f"{month}月{day}日", 1, "", "") for month in range(1, 7)] for day in (2, 20))
-    ledger(clerk, shared, *first).add()
-    preview = ledger(clerk, shared, *second)
-    preview.hurry()
-    assert Record.objects.filter(state="verified", day__day=2).count() == 6
-    preview.post(compare="").add()
-    assert Record.objects.filter(state="verified").count() == 13
-
-
 @pytest.mark.parametrize("resent", ["甲.csv", "乙.csv"])
 def test_a_ledger_that_is_sent_again_does_not_replace_the_same_clerk_s_other_one(clerk, resent):
     def sent(name, rows):
@@ -425,6 +377,6 @@ def test_a_ledger_that_is_sent_again_does_not_replace_the_same_clerk_s_other_one
     days = {"甲.csv": 2, "乙.csv": 20}
     files = {name: [(ME, "11月6日"), *((OTHER, f"{m}月{day}日") for m in range(1, 6))] for name, day in days.items()}
     sent("甲.csv", files["甲.csv"]).add()
-    sent("乙.csv", files["乙.csv"]).post(compare="").add()
+    sent("乙.csv", files["乙.csv"]).add()
     sent(resent, files[resent][:-1]).replace()
     assert Record.objects.filter(state="verified").count() == 10

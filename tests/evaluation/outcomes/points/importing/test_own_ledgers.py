@@ -37,11 +37,11 @@ def standing():
 @pytest.mark.usefixtures("imports")
 @pytest.mark.parametrize("first", [0, 1])
 def test_a_shared_row_goes_with_the_last_ledger_that_has_it(clerk, people, first):
-    preview = send(clerk, first, *OWN[first])
+    preview = send(clerk, first, *OWN[first]).replacing()
     assert [row.why for row in preview.page.changes.rows] == [
         f"{people.insider.user.name}导入的“{1 - first}.csv”中也有这一行"
     ]
-    preview.hurry()
+    preview.replace()
     assert (points(people), standing()) == (BY_TABLE, 13)
     last = send(clerk, 1 - first, *OWN[1 - first]).replace()
     assert (points(people), standing()) == (0, 12)
@@ -62,7 +62,7 @@ def test_undoing_the_first_ledger_warns_of_the_other(clerk, imports):
 @pytest.mark.parametrize("which", [0, 1])
 @pytest.mark.parametrize(("row", "total"), [(MOVED, BY_TABLE), ((*SHARED[:4], 6), 6)])
 def test_a_correction_in_one_ledger_stands_when_the_other_comes_again(clerk, people, which, row, total):
-    preview = send(clerk, which, *OWN[which], row).answer("以台账为准")
+    preview = send(clerk, which, *OWN[which], row).replacing().answer("以台账为准")
     (note,) = preview.page.replacement.notes
     assert f"“{1 - which}.csv”中也有" in note
     assert "对方" not in note
@@ -76,7 +76,7 @@ def test_a_correction_in_one_ledger_stands_when_the_other_comes_again(clerk, peo
 @pytest.mark.parametrize("which", [0, 1])
 def test_a_ledger_takes_its_own_correction_back_unasked(clerk, which):
     send(clerk, which, *OWN[which], MOVED).replace()
-    preview = send(clerk, which, *OWN[which], SHARED)
+    preview = send(clerk, which, *OWN[which], SHARED).replacing()
     assert not preview.page.value_questions
     preview.replace()
     assert (Record.objects.filter(state="verified", day__day=6).count(), standing()) == (1, 13)
@@ -85,19 +85,19 @@ def test_a_ledger_takes_its_own_correction_back_unasked(clerk, which):
 @pytest.mark.parametrize("deleted", [{0}, {1}, {5}, {6}, {1, 5}, {1, 6}])
 def test_no_version_of_a_growing_ledger_keeps_a_deleted_row(clerk, deleted):
     rows = [(OTHER, f"{month}月2日", 1, "", "") for month in range(1, 8)]
-    for size in (1, 5, 6, 7):
-        send(clerk, f"至{size}月", *rows[:size]).add()
-    send(clerk, "更正", *(row for at, row in enumerate(rows) if at not in deleted)).replace()
+    versions = [send(clerk, f"至{size}月", *rows[:size]).add() for size in (1, 5, 6, 7)]
+    send(clerk, "更正", *(row for at, row in enumerate(rows) if at not in deleted)).replacing(*versions).replace()
     assert standing() == len(rows) - len(deleted)
 
 
 @pytest.mark.parametrize("first", [0, 1])
 def test_two_growing_ledgers_keep_their_shared_row_until_both_drop_it(clerk, first):
+    versions = [], []
     for size in (4, 5, 6):
         for which, own in enumerate(OWN):
-            send(clerk, f"{which}至{size}月", SHARED, *own[:size]).add()
+            versions[which].append(send(clerk, f"{which}至{size}月", SHARED, *own[:size]).add())
     for which, left in ((first, 13), (1 - first, 12)):
-        send(clerk, which, *OWN[which]).replace()
+        send(clerk, which, *OWN[which]).replacing(*versions[which]).replace()
         assert standing() == left
 
 
@@ -107,5 +107,5 @@ def test_balances_replace_one_list_and_name_a_deputy_of_another(clerk, people):
 
     balances("甲.csv", (ME, 10)).add()
     second = balances("乙.csv", (OTHER, 20)).add()
-    balances("乙.csv", (ME, 11), (OTHER, 21)).post(replaces=["", second.pk]).replace()
+    balances("乙.csv", (ME, 11), (OTHER, 21)).replacing(second).replace()
     assert points(people) == 11

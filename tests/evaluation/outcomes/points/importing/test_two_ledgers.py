@@ -38,7 +38,7 @@ def test_it_goes_with_the_last_ledger_that_has_it(clerks, people, order):
 
 def test_it_does_not_make_one_ledger_replace_the_other(clerks, imports, people):
     preview = ledger(clerks[1], *OWN[1][1:], SHARED)
-    assert preview.page.replacement.replaced == [imports[1]]
+    assert preview.page.addition.sources == [(imports[0], 1), (imports[1], 5)]
     preview.replace()
     ledger(clerks[0], *OWN[0]).replace()
     assert points(people) == BY_TABLE
@@ -47,14 +47,6 @@ def test_it_does_not_make_one_ledger_replace_the_other(clerks, imports, people):
 def test_undoing_the_first_import_warns_of_it(clerks, imports):
     assert "撤销后请重新导入" in clerks[0].post(reverse("undo_table_import", args=[imports[0].pk])).text
     assert [undo(clerks[0], done) for done in reversed(imports)] == [302, 302]
-
-
-def test_other_words_for_it_do_not_join_the_ledgers(clerks, people):
-    first = ledger(clerks[0], *OWN[0], SHARED).add()
-    preview = ledger(clerks[1], *OWN[1], (*SHARED[:3], "视察水库", ""))
-    assert preview.page.replacement.replaced == []
-    preview.hurry()
-    assert (ledger(clerks[0], *OWN[0][1:], SHARED).page.replacement.replaced, points(people)) == ([first], BY_TABLE)
 
 
 def test_a_row_can_move_to_the_other_ledger(clerks, people):
@@ -85,7 +77,7 @@ def test_the_second_clerk_corrects_its_score(clerks, people):
 @pytest.mark.parametrize("who", [0, 1])
 @pytest.mark.parametrize(("row", "left"), [((ME, "11月26日"), BY_TABLE), ((OTHER, "11月6日"), 0)])
 def test_either_clerk_corrects_its_day_or_name_and_is_told_of_the_other_ledger(clerks, people, who, row, left):
-    preview = ledger(clerks[who], *OWN[who], (*row, *SHARED[2:]))
+    preview = ledger(clerks[who], *OWN[who], (*row, *SHARED[2:])).replacing()
     assert "该表也需一并更正" in preview.page.replacement.notes[0]
     preview.replace()
     assert points(people) == left
@@ -98,14 +90,6 @@ def test_the_other_ledger_does_not_bring_the_uncorrected_row_back_unasked(clerks
     ledger(clerks[who], *OWN[who], (ME, "11月26日", *SHARED[2:])).replace()
     ledger(clerks[1 - who], *OWN[1 - who][1:], SHARED).answer(answer).replace()
     assert points(people) == times * BY_TABLE
-
-
-def test_a_short_ledger_that_is_half_shared_is_not_replaced_along(clerks):
-    first = ledger(clerks[0], OWN[0][0], SHARED).add()
-    first.file_name = "她的台账.csv"
-    first.save()
-    own = ledger(clerks[1], *OWN[1], SHARED).add()
-    assert ledger(clerks[1], *OWN[1][1:], SHARED).page.replacement.replaced == [own]
 
 
 @pytest.mark.usefixtures("imports")

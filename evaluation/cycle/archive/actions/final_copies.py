@@ -44,7 +44,7 @@ def keep_final_papers(holder: Holder, keys: Collection[str] | None = None) -> No
             keep_final_papers(holder_of(holder), keys)
     steps = final_steps(holder)
     kept = dict(holder.copies_kept.filter(is_sent=True, is_replaced=False).values_list("key", "final_step"))
-    for key in steps | kept:
+    for key in {**steps, **kept}:
         is_issued = kept.get(key) == ""
         wanted = steps[key].name if key in steps else None
         if (keys is None or key in keys) and not is_issued and kept.get(key) != wanted:

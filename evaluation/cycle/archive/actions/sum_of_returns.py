@@ -65,7 +65,7 @@ def file_sum(plan: Plan, by: Membership) -> None:
     record = fixed_record(plan.congress, None, entry)
     if record is None and not facts.figures.received:
         return
-    name, data, uploaded = record or _dated_report(plan, entry, facts)
+    name, data, uploaded = (record or _dated_report(plan, entry, facts))[:3]
     filed = [file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=uploaded, by=by).pk]
     if facts.figures.received:
         name, data = SUMMARY_OF_RETURNS.answer(plan.congress, plan.year)

@@ -39,9 +39,9 @@ def ask_for_comparison(by: Membership, action: str, targets: Sequence[Model], **
     else:
         plans = Plan.objects.filter(pk__in=numbers - {0})
     kept = Exists(KeptCopy.objects.filter(plan=OuterRef("pk"))) | Exists(Paper.objects.filter(plan=OuterRef("pk")))
-    kept |= Exists(Result.objects.filter(assessment__plan=OuterRef("pk")))  # its papers may have become final
+    rated = Exists(Result.objects.filter(assessment__plan=OuterRef("pk")))  # its papers may have become final
     only = next(iter(deputies)) if len(deputies) == len(targets) == 1 else 0
-    for number, congress in plans.filter(kept).values_list("pk", "congress"):
+    for number, congress in plans.filter(kept | rated).values_list("pk", "congress"):
         _enqueue(number, congress, only)
     for about in deputies.values() if action in ITEM_MENDED else ():
         _supplement(about)

@@ -110,7 +110,7 @@ def _note_handover(copy: KeptCopy) -> None:
     if result.handovers.exists() or not record_handover(result, day, lambda told: plain(bare(told.wording)) in text):
         return
     refresh(Assessment, [about.pk])
-    has_figures = result.made_at <= copy.at and not _tally_corrected(copy.plan, copy.at)
+    has_figures = result.made_at <= copy.at and not _tally_corrected(cast("Plan", copy.plan), copy.at)
     has_words = all(plain(words) in text for words in (about.subject.plain_name, *result.feedback_text.split()))
     if copy.outdated_digest and not copy.accepted_digest and has_figures and has_words:
         KeptCopy.objects.filter(pk=copy.pk).update(outdated_digest="")

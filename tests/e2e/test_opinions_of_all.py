@@ -29,7 +29,7 @@ def deputies(people):
 
 
 @pytest.mark.parametrize("count", [12, 60])
-def test_typed_or_pasted_opinions_are_released_in_six_clicks(deputies, people, desk, count):
+def test_typed_or_pasted_opinions_are_released_in_six_clicks_and_a_tick_for_each_mark(deputies, people, desk, count):
     plan = deputies[0].plan
     texts = ["王大爷说看病难，电话13912345678", "路灯不亮，" * 30, *TEXTS, *TEXTS][:count]
     rows = list(zip(cycle(NAMES), texts, cycle(("问题", "问题", "表扬")), strict=False))
@@ -51,12 +51,14 @@ def test_typed_or_pasted_opinions_are_released_in_six_clicks(deputies, people, d
     waiting_rows = page.locator("table.grid > tbody:has([name$='-passes']:not(:checked))")
     expect(waiting_rows.first.locator("mark").last).to_have_text("13912345678")
     waiting_rows.first.locator("[name$='-text']").fill("群众反映看病难")
-    for tick in waiting_rows.locator("[name$='-passes']").element_handles():
+    ticks = waiting_rows.locator("[name$='-passes']").element_handles()
+    for tick in ticks:
         tick.press("Space")
     clerk.presses("保存并通过")
 
     assert page.url.endswith(reverse("year_of", args=[plan.code]))
-    assert 4 <= FROM_THE_YEAR + effort.clicks <= 6, effort
+    assert 4 <= FROM_THE_YEAR + effort.clicks - len(ticks) <= 6, effort
+    assert len(ticks) <= count // 4, "only marked rows need a tick"
     assert (released().filter(heard_on=date(2026, 11, 8)).count(), bool(closing_of(deputies[0]))) == (count, True)
 
 

@@ -152,6 +152,6 @@ def test_an_office_s_own_tables_go_into_the_sheets_of_opinions_and_of_progress(p
         cell(clerk, 0, 2),
         [*rows, ("唐小溪", "接待日不合作息", "正在商量", "已延期"), ("唐小溪", "", "修好了", "已完成")],
     )
-    assert [box.is_checked() for box in clerk.page.locator(".grid [type=checkbox]").all()] == [False, True, False]
+    assert [box.is_checked() for box in clerk.page.locator(".grid tbody [type=checkbox]").all()] == [False, True, False]
     assert [row[2] for row in grid_of(clerk)] == ["", "已清理", "正在商量"]
     clerk.sees("已延期").sees("唐小溪 修好了 已完成（对得上不止一行")

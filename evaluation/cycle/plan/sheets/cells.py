@@ -25,6 +25,10 @@ class KnownCell(forms.Field):
         super().__init__(required=False, disabled=True, **options)
 
 
+class OwnTickCell(forms.BooleanField):
+    """A tick that each row needs by itself: its column has no control that ticks all."""
+
+
 class TextCell(LongTextField):
     """Grows with its text, so that all of it is in view."""
 

@@ -67,6 +67,8 @@ class SheetRow(forms.Form):
         self.known: dict[str, Any] = {}
         self.below: str = ""
         """Text, or safe HTML, that stands under the row at its full width."""
+        self.is_unfolded = False
+        """Whether its folded cells are in view from the start, because one of them matters."""
         self.show(**{name: "" for name, field in self.fields.items() if isinstance(field, KnownCell)})
         self.prepare()
         self.needed_of_sheet = [name for name, field in self.fields.items() if name in sheet.fields and field.required]
@@ -108,9 +110,10 @@ class SheetRow(forms.Form):
     @cached_property
     def is_filled(self) -> bool:
         """Whether there is anything to save. A proposed tick that was left counts; a proposed text does not."""
-        return self.is_bound and any(self._is_entered(cell) for cell in self if not cell.is_hidden)
+        return self.is_bound and any(self.is_entered(cell) for cell in self if not cell.is_hidden)
 
-    def _is_entered(self, cell: forms.BoundField) -> bool:
+    def is_entered(self, cell: forms.BoundField) -> bool:
+        """Return whether this cell holds something to save."""
         if cell.field.widget.value_omitted_from_data(self.data, self.files, cell.html_name):
             return False
         is_proposed = callable(self.initial.get(cell.name, cell.field.initial))
@@ -145,6 +148,8 @@ class Sheet(forms.Form):
 
     row_class: ClassVar[type[SheetRow]]
     blank_rows = 0
+    folded: tuple[str, ...] = ()
+    """The columns that most rows leave empty. They open from the row's own button."""
     most_cells, most_megabytes = MOST_CELLS, MOST_MEGABYTES
     day = DayField(label=_("Day on which it happened"), initial=timezone.localdate)
 

@@ -14,17 +14,23 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.table_reader.common_columns import DAY, DEPUTY
 from evaluation.base.table_reader.layouts import NO, NUMBERING, YES
-from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, SubjectCell, TextCell
+from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, OwnTickCell, SubjectCell, TextCell
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Sequence
 
     from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
 
 _NUMBER = "__number__"  # sheet.js puts the number of a row that it adds here
 _USUAL_HEADINGS = {"about": DEPUTY, "day": DAY}
 _KNOWN_WORDS = {"numbering": NUMBERING, "yes": sorted(YES), "no": sorted(NO)}
-_KINDS = ((TextCell, "text"), (DayCell, "day"), (SubjectCell, "name"), (ChoiceCell, "choice"))
+_KINDS = (
+    (TextCell, "text"),
+    (DayCell, "day"),
+    (SubjectCell, "name"),
+    (ChoiceCell, "choice"),
+    (forms.BooleanField, "tick"),
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +43,8 @@ class _Column:
     placeholder: str
     words: tuple[str, ...]
     like: str
+    is_folded: bool
+    ticks_all: bool
 
 
 def table_of(sheet: Sheet) -> SafeString:
@@ -46,7 +54,8 @@ def table_of(sheet: Sheet) -> SafeString:
     faulty = set(sheet.faulty_rows)
     rows = [_row(row, columns, new_row % place, is_faulty=row in faulty) for place, row in enumerate(sheet.rows, 1)]
     blank = _row(sheet.row_class(sheet, f"new{_NUMBER}"), columns, new_row % _NUMBER) if sheet.blank_rows else ""
-    facts = {"columns": columns, "rows": SafeString("\n".join(rows)), "blank": SafeString(blank)}
+    facts: dict[str, object] = {"columns": columns, "rows": SafeString("\n".join(rows)), "blank": SafeString(blank)}
+    facts["has_folded"] = any(column.is_folded for column in columns)
     return SafeString(
         render_to_string("plan/sheet_table.html", {**facts, **_KNOWN_WORDS, "may_repeat": sheet.row_class.may_repeat})
     )
@@ -64,6 +73,8 @@ def _column(sheet: Sheet, name: str, place: int) -> _Column:
         placeholder=_("As for all") if name in sheet.fields else "",
         words=heading.words if heading else (),
         like=heading.like if heading else "",
+        is_folded=name in sheet.folded,
+        ticks_all=isinstance(field, forms.BooleanField) and not isinstance(field, OwnTickCell),
     )
 
 
@@ -71,22 +82,48 @@ def _row(row: SheetRow, columns: list[_Column], numbered: str, *, is_faulty: boo
     heading = row.known.get(columns[0].name)
     errors = row.errors if is_faulty else {}
     hidden = "".join(row[name].as_widget() for name, field in row.fields.items() if field.widget.is_hidden)
-    cells = []
+    cells, folded = [], []
     for column in columns:
         label = escape(column.label)
         if column.name in row.fields:
             inside = _control(row, column, f"{row.name or numbered} {column.label}", errors.get(column.name))
         else:
-            inside = conditional_escape(row.known.get(column.name, ""))
+            inside = _known(row.known.get(column.name, ""), is_heading=column is columns[0])
         inside = f"{inside}{hidden if column is columns[0] else ''}"
-        is_heading = heading and column is columns[0]
-        about = f'data-label="{label}"' + f' data-kind="{column.kind}"' * (column.kind in {"text", "day"})
-        cells.append(f'<th scope="row">{inside}</th>' if is_heading else f"<td {about}>{inside}</td>")
+        about = f'data-label="{label}"' + f' data-kind="{column.kind}"' * (column.kind in {"text", "day", "tick"})
+        if column.is_folded:
+            folded.append(f"<p {about}>{inside}</p>")
+        else:
+            is_heading = heading and column is columns[0]
+            cells.append(f'<th scope="row">{inside}</th>' if is_heading else f"<td {about}>{inside}</td>")
+    further = ""
+    if folded:
+        names = [column.name for column in columns if column.is_folded and column.name in row.fields]
+        is_open = bool(names) and (row.is_unfolded or _needs_look(row, names, errors))
+        cells.append(f"<td>{_more_button(row.name or numbered, is_open=is_open) if names else ''}</td>")
+        further = f'<tr data-more{" data-open" * is_open}><td colspan="{len(cells)}">{"".join(folded)}</td></tr>'
     faults = "".join(f'<p class="errorlist">{escape(str(fault))}</p>' for fault in errors.get("__all__", ()))
-    below = f"{faults}{conditional_escape(row.below)}"
-    further = f'<tr><td colspan="{len(columns)}">{below}</td></tr>' if below else ""
+    if below := f"{faults}{conditional_escape(row.below)}":
+        further += f'<tr><td colspan="{len(cells)}">{below}</td></tr>'
     marks = " data-new" * (row.item is None) + " data-faulty" * is_faulty
     return f'<tbody id="{escape(str(row.prefix))}"{marks}><tr>{"".join(cells)}</tr>{further}</tbody>'
+
+
+def _known(shown: object, *, is_heading: bool) -> str:
+    """A cell has no padding of its own, so that a control fills it."""
+    text = conditional_escape(shown)
+    return text if is_heading or not text else f"<div>{text}</div>"
+
+
+def _needs_look(row: SheetRow, names: Collection[str], errors: Collection[str]) -> bool:
+    """Return whether one of these cells came back with a fault, or with something that was typed into it."""
+    return any(name in errors or (row.is_bound and row.is_entered(row[name])) for name in names)
+
+
+def _more_button(name_of_row: str, *, is_open: bool) -> str:
+    more, state = _("More"), "true" if is_open else "false"
+    label = escape(f"{name_of_row} {more}")
+    return f'<button type="button" class="link" aria-expanded="{state}" aria-label="{label}">{more}</button>'
 
 
 def _control(row: SheetRow, column: _Column, label: str, errors: Sequence[Any] | None) -> str:

@@ -333,6 +333,7 @@ class MeasuresSheet(ClosingSheet):
     """Recording and approving are one save. Where nothing is signed off, it ends the stage."""
 
     row_class = _Row
+    folded = ("responsible", "day", "reason", "shares_reason", "no_problem")
     field_order = ("day", "due_on", "source")
     due_on = DayField(label=_("Complete by"), required=False)
     source = source_field()

@@ -105,6 +105,7 @@ class _Row(SheetRow):
         self.shown = repr([item.state, *(step.pk for step in item.reports[:1]), *(each.pk for each in item.answers)])
         self.fields["seen"].widget, self.initial["seen"] = _AsShown(self.shown), proposed(self.shown)
         if item.answers:
+            self.is_unfolded = True
             self.fields["verdict"].widget.attrs["placeholder"] = ""  # it does not take the status for all
         else:
             self.show(finding="", passed_on="")
@@ -200,6 +201,7 @@ class ProgressSheet(ClosingSheet):
     """
 
     row_class = _Row
+    folded = ("day", "finding", "passed_on")
     field_order = ("day", "verdict", "signed_off_on")
     verdict = forms.ChoiceField(label=_("Status"), choices=_Verdict.choices, initial=proposed(_Verdict.GOES_ON))
     signed_off_on = DayField(

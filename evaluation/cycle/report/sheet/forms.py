@@ -253,6 +253,7 @@ class ReportSheet(Sheet):
     """For the office, which records and reviews, and for a named reviewer, who only reviews."""
 
     row_class = _ReportRow
+    folded = ("day",)
     received = forms.ChoiceField(
         label=_("Reports without a file"), choices=[(key, _RECEIVED[key]) for key in (_NONE, _PAPER)]
     )

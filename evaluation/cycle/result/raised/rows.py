@@ -29,7 +29,7 @@ from evaluation.cycle.opinion.states import DECIDED, NATURE_WORDS, Channel, Natu
 from evaluation.cycle.opinion.topics.proposals import Proposal
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, OpenChoiceCell, SubjectCell, TextCell
+from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, OpenChoiceCell, OwnTickCell, SubjectCell, TextCell
 from evaluation.cycle.plan.sheets.forms import SheetRow
 from evaluation.cycle.result.errors import NoBallotComments, NotHeard
 from evaluation.cycle.result.models import VoterRemark
@@ -93,7 +93,7 @@ class OpinionSheetRow(SheetRow):
     speaker = forms.CharField(label=_("Speaker"), required=False, max_length=60)
     answer = TextCell(label=_("Answer"), required=False)
     topic = OpenChoiceCell(label=pgettext_lazy("opinion", "Topic"), required=False)
-    passes = forms.BooleanField(label=_("Read, pass on"), required=False)
+    passes = OwnTickCell(label=_("Read, pass on"), required=False)
     outcome = ChoiceCell(
         label=pgettext_lazy("outcome", "Handling"), choices=_OUTCOMES, synonyms=PUT_AWAY_WORDS, required=False
     )
@@ -109,6 +109,7 @@ class OpinionSheetRow(SheetRow):
         self.initial.update(nature=raised.nature if raised.nature in DECIDED else "")
         self.initial.update(outcome=SHARED if raised.shares_wording else raised.state if raised.is_put_away else "")
         self.initial.update(passes=raised.is_passed_on and not raised.shares_wording)
+        self.is_unfolded = bool(self.initial["outcome"])
         self._prepare_source(origin)
         self._prepare_topic(origin)
         for field in self.fields.values():

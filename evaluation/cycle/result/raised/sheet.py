@@ -34,7 +34,8 @@ from evaluation.cycle.result.raised.settling import turns_in_the_hall
 if TYPE_CHECKING:
     from evaluation.cycle.result.models import VoterRemark
 
-_MOST_ROWS = 100  # of stored things; beyond that the sheet shows what waits, and the rest deputy by deputy
+_MOST_ROWS = 40  # of stored things; beyond that the sheet shows what waits, and the rest deputy by deputy
+_MOST_WAITING = 100
 
 
 class OpinionSheet(Sheet):
@@ -88,7 +89,7 @@ class OpinionSheet(Sheet):
         """What waits comes first. A row that was on the page stays, whatever has come in since."""
         chosen = [raised for raised in self.stored if not self.only or raised.assessment_id == self.only.pk]
         if len(chosen) > _MOST_ROWS and not self.only:
-            chosen = [raised for raised in chosen if raised.state == RaisedState.WAITING][:_MOST_ROWS]
+            chosen = [raised for raised in chosen if raised.state == RaisedState.WAITING][:_MOST_WAITING]
         keys = {raised.key for raised in chosen}
         shown = [raised for raised in self.stored if raised.key in keys or f"row{raised.key}-text" in request.POST]
         return sorted(shown, key=lambda raised: raised.state != RaisedState.WAITING)
@@ -151,6 +152,7 @@ class OpinionSheet(Sheet):
             is_of_hall = self.fields["channel"].initial in IN_THE_HALL and not self.only
         for name in ("day", "place") if is_of_hall else ("speaker", "answer"):
             del self.columns[name]
+        self.folded = ("day", "place", "outcome", "reason", *["topic"] * is_of_hall)
         if not self.shown:
             del self.columns["outcome"], self.columns["reason"]
         if not any(raised.is_collected for raised in self.shown):
@@ -209,6 +211,10 @@ class OpinionSheet(Sheet):
     @property
     def is_filled(self) -> bool:
         return super().is_filled or bool(self.cleaned_data.get("closes"))
+
+    @property
+    def has_waiting(self) -> bool:
+        return any(raised.state == RaisedState.WAITING for raised in self.shown)
 
     @property
     def is_partial(self) -> bool:

@@ -156,6 +156,7 @@ class TellingSheet(Sheet):
     """
 
     row_class = _Row
+    folded = ("day",)
     told_by = forms.ChoiceField(
         label=_("Who did it"),
         choices=[("named", _("The person named for each deputy")), ("office", _("The office itself"))],

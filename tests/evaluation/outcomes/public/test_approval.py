@@ -25,7 +25,7 @@ from evaluation.work.suggestion.actions.promises import postpone
 from evaluation.work.suggestion.actions.raisers import rate, submit
 from tests.factories import hand_over, make_department, make_station, make_suggestion
 
-VOTER = "我是502室刘大海，低保户，患尿毒症。"
+VOTER = "我是502室刘桂芳，低保户，患尿毒症。"
 
 
 def handled(people, unit, **text):
@@ -45,7 +45,7 @@ def in_public(people, suggestion) -> str:
 def test_a_suggestion_and_each_reply_wait_for_the_preview(people, signed_in) -> None:
     unit, office = make_department(people.insider), signed_in(people.insider)
     switch_parts(congress=people.town, by=people.insider, parts=Part.values)
-    suggestion = handled(people, unit, title="给刘大海修坡道", situation=f"{VOTER}电话0710-5550199。楼前没有坡道。")
+    suggestion = handled(people, unit, title="给刘桂芳修坡道", situation=f"{VOTER}电话0710-5550199。楼前没有坡道。")
     hear(station=make_station(people.insider), by=people.insider, text=VOTER)
     Concern.objects.update(taken_up_as=suggestion)
     url = reverse("approve_suggestion", args=[suggestion.code])
@@ -55,7 +55,7 @@ def test_a_suggestion_and_each_reply_wait_for_the_preview(people, signed_in) -> 
 
     page = office.get(url)
     typed = page.context["form"].initial | {"others": "低保户"}
-    assert {"刘大海", "502室", "患尿毒症"} <= set(typed["hidden"])
+    assert {"刘桂芳", "502室", "患尿毒症"} <= set(typed["hidden"])
     assert "<mark>0710-5550199</mark>" in page.text
     assert "×××，×××，×××。电话×××。" in office.post(url, typed | {"preview": "1"}).text
     assert office.post(url, typed | {"others": "没有这句"}).status_code == 422
@@ -63,8 +63,8 @@ def test_a_suggestion_and_each_reply_wait_for_the_preview(people, signed_in) -> 
     assert office.post(url, typed).status_code == 302
     shown = in_public(people, suggestion)
     assert "给×××修坡道" in shown
-    assert [words for words in ("刘大海", "502室", "尿毒症", "低保户", "5550199") if words in shown] == []
-    assert "坡道" not in Client().get(reverse("public_suggestions", args=[people.town.code]), {"q": "刘大海"}).text
+    assert [words for words in ("刘桂芳", "502室", "尿毒症", "低保户", "5550199") if words in shown] == []
+    assert "坡道" not in Client().get(reverse("public_suggestions", args=[people.town.code]), {"q": "刘桂芳"}).text
     assert not awaiting_approval(people.town.pk)
 
     due = timezone.localdate() + timedelta(days=9)

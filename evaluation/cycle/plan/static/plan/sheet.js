@@ -6,9 +6,14 @@
   const table = form.querySelector("table.grid");
   const blank = form.querySelector("template[data-blank-row]");
   const CONTROL = "textarea, select, input:not([type=hidden]):not([type=file])";
-  const cellOf = (row, column) => row.rows[0].cells[column];
+  // A column has its number whether it stands in the row or among the row's folded cells.
+  const headings = [...table.querySelectorAll("thead th")];
+  const placeOf = headings.map((heading) => headings.filter((other) => other.hidden === heading.hidden).indexOf(heading));
+  const foldOf = (row) => row.querySelector("[data-more]");
+  const cellOf = (row, column) => headings[column] && (headings[column].hidden ? foldOf(row).cells[0].children : row.rows[0].cells)[placeOf[column]];
   const controlOf = (row, column) => (cellOf(row, column) ? cellOf(row, column).querySelector(CONTROL) : null);
-  const controlsOf = (row) => [...row.rows[0].querySelectorAll(CONTROL)];
+  const controlsOf = (row) => headings.map((_heading, column) => controlOf(row, column)).filter(Boolean);
+  const columnOf = (control) => headings.findIndex((_heading, column) => cellOf(control.closest("tbody"), column).contains(control));
   const isBlank = (row) => "new" in row.dataset && controlsOf(row).every((box) => box.type === "checkbox" || !box.value);
 
   function fit(areas) {
@@ -17,6 +22,33 @@
     areas.forEach((area, place) => { if (area.value) area.style.height = `${heights[place]}px`; });
   }
   const fitAll = () => fit([...table.querySelectorAll("textarea")]);
+
+  function unfold(row, isOpen) {
+    foldOf(row).toggleAttribute("data-open", isOpen);
+    row.querySelector("[aria-expanded]").setAttribute("aria-expanded", isOpen);
+    fit([...foldOf(row).querySelectorAll("textarea")]);
+  }
+  table.dataset.folds = ""; // without this script all cells are in view
+  table.addEventListener("click", ({ target }) => {
+    if (target.matches("[aria-expanded]")) unfold(target.closest("tbody"), target.getAttribute("aria-expanded") === "false");
+  });
+  // nothing that was pasted or brought back stays out of sight
+  table.addEventListener("input", ({ target }) => {
+    if (target.closest("[data-more]:not([data-open])") && (target.type === "checkbox" || target.value)) unfold(target.closest("tbody"), true);
+  });
+
+  for (const all of table.querySelectorAll("[data-ticks-all]")) {
+    const boxes = () => [...table.tBodies].map((row) => controlOf(row, headings.indexOf(all.parentElement))).filter(Boolean);
+    const follow = () => { all.checked = boxes().every((box) => box.checked); };
+    all.hidden = !boxes().length;
+    all.parentElement.toggleAttribute("data-has-ticks", !all.hidden);
+    all.addEventListener("change", () => {
+      const { checked } = all;
+      window.undoable(table, (set) => boxes().forEach((box) => set(box, checked)));
+    });
+    table.addEventListener("change", follow);
+    follow();
+  }
 
   const firstAdded = table.tBodies.length + 1;
   const blankMarkup = blank && blank.innerHTML;
@@ -62,11 +94,13 @@
   });
   addEventListener("resize", fitAll);
 
+  // the next control of the same column that is in view
   function neighbour(control, step) {
-    const column = control.closest("td, th").cellIndex;
+    const column = columnOf(control);
     const rows = [...table.tBodies];
     for (let place = rows.indexOf(control.closest("tbody")) + step; rows[place]; place += step) {
-      if (controlOf(rows[place], column)) return controlOf(rows[place], column);
+      const next = controlOf(rows[place], column);
+      if (next && !next.closest("[data-more]:not([data-open])")) return next;
     }
     return null;
   }
@@ -84,7 +118,7 @@
       return;
     }
     const row = control.closest(".grid > tbody");
-    if (!row || !row.rows[0].contains(control)) return;
+    if (!row || columnOf(control) < 0) return;
     if (runFrom && runFrom.closest("tbody") !== row) runFrom = null;
     const isLine = control.tagName === "INPUT" && !control.hasAttribute("list") && control.type !== "radio";
     let next;
@@ -101,5 +135,5 @@
     if (next) next.focus();
   });
 
-  window.sheet = { form, table, CONTROL, cellOf, controlOf, isBlank, addRow };
+  window.sheet = { form, table, headings, CONTROL, cellOf, columnOf, controlOf, isBlank, addRow };
 })();

@@ -3,8 +3,7 @@
 (() => {
   "use strict";
   if (!window.sheet) return;
-  const { form, table, CONTROL, cellOf, controlOf, isBlank, addRow } = window.sheet;
-  const headings = [...table.tHead.rows[0].cells];
+  const { form, table, headings, CONTROL, cellOf, columnOf, controlOf, isBlank, addRow } = window.sheet;
   const notice = form.querySelector("[data-not-pasted]");
   const NUMBERING = -2; // a column of running numbers, which nobody misses
   const LONGEST_HEADING = 16;
@@ -27,8 +26,8 @@
   // the column of each heading: by its word, else by the importers' pattern; none is given twice
   function columnsHeaded(line) {
     const columns = line.map(() => -1);
-    const assign = (columnOf) => line.forEach((text, place) => {
-      if (columns[place] === -1 && !columns.includes(columnOf(text))) columns[place] = columnOf(text);
+    const assign = (columnFor) => line.forEach((text, place) => {
+      if (columns[place] === -1 && !columns.includes(columnFor(text))) columns[place] = columnFor(text);
     });
     assign((text) => (table.dataset.numbering.split(" ").includes(bare(text)) ? NUMBERING : columnCalled(text)));
     assign((text) => headings.findIndex((heading, column) => !columns.includes(column) && isLike(heading, text)));
@@ -109,7 +108,7 @@
   // 是 or 否 as the importers know them, or the word of the column: 已完成, 未完成
   function tickFor(control, text) {
     const said = bare(text).toLowerCase();
-    const label = bare(headings[control.closest("td").cellIndex].textContent).replace(/^已/, "");
+    const label = bare(headings[columnOf(control)].textContent).replace(/^已/, "");
     if ([...table.dataset.yes.split(" "), label, `已${label}`].includes(said)) return true;
     return ["", ...table.dataset.no.split(" "), `未${label}`, `不${label}`].includes(said) ? false : undefined;
   }
@@ -142,7 +141,7 @@
   function place(lines, control, set) {
     const leftOut = [];
     const cursor = control.closest("tbody");
-    const columns = columnsFor(lines, control.closest("td, th").cellIndex, leftOut);
+    const columns = columnsFor(lines, columnOf(control), leftOut);
     const isByName = columns.includes(0);
     const [rowsFitting, newRow, taken] = [rowFinder(), newRowFinder(cursor), new Set()];
     const onlyAdds = isNew(cursor) && "mayRepeat" in table.dataset;
@@ -174,7 +173,7 @@
 
   table.addEventListener("paste", (event) => {
     const control = event.target;
-    if (!control.matches(CONTROL)) return;
+    if (!control.matches(CONTROL) || !control.closest("tbody")) return;
     const lines = window.pastedRows(event.clipboardData);
     const isText = /^text/.test(control.type);
     const isEditing = isText && control.selectionEnd - control.selectionStart < control.value.length;

@@ -27,7 +27,7 @@ class Proposal(NamedTuple):
 
 def propose_topics(opinions: Collection[Opinion], topics: TopicList) -> dict[int, Proposal]:
     """Return the proposals by the ID of their opinion. `opinions` are all that wait or were passed on."""
-    listed = {opinion: topic for opinion in opinions if (topic := topics.topic_of(opinion.own_words))}
+    listed = {opinion: topic for opinion in opinions if (topic := topics.topic_of(_words_of(opinion)))}
     named = Counter((opinion.assessment_id, topic) for opinion, topic in listed.items())
     proposals: dict[tuple[int, Topic], Proposal] = {}
     by_opinion = {}
@@ -38,3 +38,8 @@ def propose_topics(opinions: Collection[Opinion], topics: TopicList) -> dict[int
         elif named[opinion.assessment_id, topic] > 1 and not opinion.stands_alone:
             by_opinion[opinion.pk] = proposal
     return by_opinion
+
+
+def _words_of(opinion: Opinion) -> str:
+    """The parts of a split opinion have the same own words, so those count only where a title took their place."""
+    return opinion.own_words if opinion.topic and opinion.text == opinion.topic.title else opinion.text

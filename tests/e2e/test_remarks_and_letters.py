@@ -6,6 +6,7 @@ from django.urls import reverse
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.result.models import Handover
 from tests.e2e.counting import Effort
+from tests.e2e.opinions import reads_each_row
 from tests.e2e.pasting import paste
 from tests.evaluation.cycle.result.raised.town import OTHER, TANG, Town
 from tests.evaluation.cycle.result.sheets import days_ago
@@ -39,6 +40,6 @@ def test_seven_remarks_reach_the_letters_in_five_clicks(people, desk, phone):
         assessment=town.tang, channel="web", heard_on=days_ago(30), text="王大爷说戏少", state="unread", is_problem=True
     )
     sheet = reverse("opinion_sheet", args=[town.plan.code])
-    phone(people.insider).opens(sheet).sees("转告时使用的文字")
-    clerk.opens(sheet).writes("转告时使用的文字", "文化活动偏少").presses("保存并通过")
+    phone(people.insider).opens(sheet).sees("含姓名")
+    reads_each_row(clerk.opens(sheet), lambda _text: {"text": "文化活动偏少"})
     assert "文化活动偏少" in town.letter(number=2)

@@ -70,10 +70,11 @@ def test_a_short_name_signs_nothing():
     assert staff_office_of(county).startswith("云溪县")
 
 
+@pytest.mark.django_db
 def test_a_letter_does_not_tell_of_feedback_after_its_date():
     told = "测评结果已于2026年11月27日向代表本人反馈。"
     paper = replace(sample("meeting_summary"), recorded="本次测评为人工计票。", announcement=told)
-    town = Congress(name="青禾镇人大")
+    town = Congress.objects.create(code="qinghe", name="青禾镇人大")
     early, late = (
         "".join(lines_of(render(framed(town, paper, Signed(signed_on=date(2026, 11, day)))))) for day in (26, 27)
     )

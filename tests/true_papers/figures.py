@@ -102,6 +102,7 @@ class Reader:
         yield rf"手机票{N}张", self.own.by_phone
         yield rf"提出问题{N}项", len(record.rated) * (record.case.told == "private")  # each was told one
         yield rf"召开\w+{N}场", 1
+        yield rf"票上写有意见{N}条", sum(bool(box.by_phone) for box in record.boxes)  # the first phone of each box
         yield from self._sums()
         yield rf"至少须得赞成票{N}张", self.box.heads.returned // 2 + 1
         for box, weight in zip(record.boxes, WEIGHTS, strict=False) if record.boxes[1:] else ():

@@ -58,7 +58,8 @@ def check_not_rated_again(meeting: Meeting) -> None:
 
 def set_tally_aside(meeting: Meeting, reason: str) -> None:
     if entry := meeting.tallies.filter(correction=None, withdrawn_because="").first():
-        entry.withdrawn_because, entry.given_out = reason, was_given_out(entry)
+        entry.given_out = was_given_out(entry)
+        entry.withdrawn_because = reason
         entry.save(update_fields=["withdrawn_because", "given_out"])
     withdraw_recordings(recordings_of(meeting).filter(action=FILE_SIGNED_TALLY.name))
 

@@ -40,7 +40,7 @@ def fault_of(stated: str, former: RecordedTally, changed: Collection[str] | None
 
     `changed`: the codes of the assessments whose figures were wrong; None for all.
     """
-    is_known = stated == Fault.TYPING and (former.given_out or was_given_out(former, changed))
+    is_known = stated == Fault.TYPING and was_given_out(former, changed)
     return Fault.GIVEN_OUT if is_known else stated and Fault(stated)
 
 
@@ -48,8 +48,10 @@ def was_given_out(entry: RecordedTally, changed: Collection[str] | None = None) 
     """Return whether these figures were told, delivered, published, issued, reported or sealed after they were typed.
 
     The order of entry decides, and no stated day. A telling that the entry itself states came from the signed sheet.
-    What the hall's screen showed only the office knows.
+    What the hall's screen showed only the office knows. For a withdrawn entry it was settled when it was withdrawn.
     """
+    if entry.withdrawn_because:
+        return entry.given_out
     results, since = _affected_results(entry, changed), _typed_at(entry, changed)
     if changed != set() and _reached_somebody(results, since):
         return True
@@ -85,9 +87,11 @@ def _reached_somebody(results: QuerySet[Result], since: datetime) -> bool:
 
 
 def _typed_at(entry: RecordedTally, changed: Collection[str] | None) -> datetime:
-    """A wrong row may have stood through changes to other rows."""
-    while entry.corrects and any(figures_in(entry.corrects, code) == figures_in(entry, code) for code in changed or ()):
-        entry = entry.corrects
+    """Return when the wrong figures were first typed. A wrong row may have stood through changes to other rows."""
+    while (former := entry.corrects) and (former.given_out or not former.withdrawn_because):
+        if not any(figures_in(former, code) == figures_in(entry, code) for code in changed or ()):
+            break
+        entry = former
     return entry.recorded_at
 
 

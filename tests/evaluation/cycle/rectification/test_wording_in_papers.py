@@ -61,11 +61,11 @@ def text_of(facts):
     return "".join(lines_of(render(facts)))
 
 
-def test_the_report_upward_counts_the_opinions_that_were_released_or_referred(assessment, five):
+def test_the_report_upward_counts_the_opinions_that_were_not_set_aside(assessment, five):
     for text, state in ((LAMPS, "referred"), (CLINIC, "set_aside"), (EXIT, "unread")):
         Opinion.objects.filter(text=text).update(state=state, state_reason="纪委")
     report = text_of(presidium_report(assessment.plan))
-    assert ("意见3条" in report, "未计入" in report, "尚待审阅" in report) == (True, False, False)
+    assert ("意见4条" in report, "未计入" in report, "尚待审阅" in report) == (True, False, False)
     assert "纪委" not in report
 
 

@@ -7,7 +7,7 @@
   const blank = form.querySelector("template[data-blank-row]");
   const CONTROL = "textarea, select, input:not([type=hidden]):not([type=file])";
   // A column has its number whether it stands in the row or among the row's folded cells.
-  const headings = [...table.querySelectorAll("thead th")];
+  const headings = [...table.querySelectorAll("thead th[data-name]")];
   const placeOf = headings.map((heading) => headings.filter((other) => other.hidden === heading.hidden).indexOf(heading));
   const foldOf = (row) => row.querySelector("[data-more]");
   const cellOf = (row, column) => headings[column] && (headings[column].hidden ? foldOf(row).cells[0].children : row.rows[0].cells)[placeOf[column]];

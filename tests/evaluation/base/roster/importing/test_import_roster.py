@@ -225,10 +225,10 @@ def test_those_due_arrive_in_their_order(people: People) -> None:
     header = ("序号", "姓名", "职务", "备注")
     first = workbook(("应到人员名册",), header, (1, "郝桂", "主任", None), (2, "覃永", "县委办", "列席"))
     assert counts(take(people, first)) == (2, 0, 0)
-    second = workbook(("应到人员名册",), header, (1, "覃永", "县委办", "出席"), (2, "郝桂", "主任", None))
+    second = workbook(("应到人员名册",), header, (1, "覃永", "县委办", None), (2, "郝桂", "主任", None))
     assert counts(take(people, second)) == (0, 2, 0)
     members = StandingMember.objects.filter(congress=people.town)
-    assert list(members.values_list("name", "votes", "order")) == [("覃永", True, 1), ("郝桂", True, 2)]
+    assert list(members.values_list("name", "votes", "order")) == [("覃永", False, 1), ("郝桂", True, 2)]
 
 
 def test_only_the_office_takes_tables_over(people: People) -> None:

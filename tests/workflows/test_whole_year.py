@@ -138,7 +138,7 @@ def test_the_year_comes_to_its_end(year: Played) -> None:
     assert Bundle.objects.get(plan=year.plan).size > 0
     assert any("实施方案" in name for name in papers)
     assert any("述职报告汇编" in name for name in papers)
-    assert any("点评提纲" in name for name in papers) == year.plan.parameters["leadership_remarks"]["value"]
+    assert not any("点评提纲" in name for name in papers)  # a working paper, which the archive does not take
     assert sum("述职报告（" in name for name in papers) == taking_part(year.plan).count()
     assert len(list(year.out.glob("ballot-book-*.json"))) == len(totals)
     if year.scheme == "county":

@@ -61,6 +61,13 @@ class Tab:
                 control.set("value", values[0])
         return self
 
+    def tick_column(self, column):
+        """What the tick in a sheet's heading does."""
+        for name in {control.get("name") for control in self.controls()}:
+            if name.endswith(f"-{column}"):
+                self.enter(name, "on")
+        return self
+
     def press(self, words="", files=None):
         """The button with these words, else the main one. Returns the tab with the answer; a redirect stays one."""
         buttons = self.form.xpath(".//button[not(@type='button')]")

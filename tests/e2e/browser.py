@@ -174,6 +174,11 @@ class Visitor:
             field.select_option(label=words)
         return self
 
+    def ticks_all(self) -> "Visitor":
+        """Tick the one column of a sheet that has a tick in its heading."""
+        self.page.locator("[data-ticks-all]").check()
+        return self
+
     def control(self, words: str, *, within: Locator | None = None) -> Locator:
         place = within or self.page.locator("body")
         named = re.compile(re.escape(words))

@@ -36,7 +36,7 @@ def test_results_are_told_and_measures_entered_in_a_few_clicks(people, desk, pho
         clerk.control("署此日期").click()
     text = "".join(lines_of(letters.value.path().read_bytes()))
     assert [name for name in names if name not in text] == []
-    clerk.presses("保存").sees("反馈情况已保存")
+    clerk.ticks_all().presses("保存").sees("反馈情况已保存")
     assert not Result.objects.filter(notified_at=None).exists()
 
     effort.begins("measures")
@@ -47,7 +47,7 @@ def test_results_are_told_and_measures_entered_in_a_few_clicks(people, desk, pho
     clerk.looks().presses("保存").sees("问题和整改措施已保存")
     measures = Item.objects.filter(due_on=days_ago(-90)).values_list("source", "problem", "measure")
     assert sorted(measures) == [("opinion", ROAD, "疏通边沟")] * deputies + [("unstated", *own[0][1:])] * len(own)
-    assert [effort.stages[stage]["clicks"] for stage in ("telling", "measures")] == [2, 1], effort
+    assert [effort.stages[stage]["clicks"] for stage in ("telling", "measures")] == [3, 1], effort
 
 
 def test_a_streets_items_are_signed_off_and_two_disputes_settled_in_one_save(people, desk, phone):

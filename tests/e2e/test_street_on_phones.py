@@ -141,7 +141,7 @@ def reads_opinions(clerk: Visitor) -> None:
 def tells(clerk: Visitor) -> None:
     goes_on(goes_home(clerk), "登记反馈情况")
     assert "不称职" in "".join(lines_of(downloads(clerk, "署此日期")))
-    clerk.presses("保存")
+    clerk.ticks_all().presses("保存")
     street.deputies_agree()
 
 

@@ -178,7 +178,7 @@ def tells(clerk: Visitor, town: Town) -> None:
     goes_on(clerk, "登记反馈情况").page.locator("[name=day]").fill("2026-11-28")
     letters = "".join(lines_of(downloads(clerk, "署此日期")))
     assert all(f"{each.name}代表" in letters and each.problem in letters for each in town.reporters)
-    clerk.presses("保存")
+    clerk.ticks_all().presses("保存")
 
 
 def records_measures(clerk: Visitor, town: Town) -> None:

@@ -277,8 +277,8 @@ def _feedback(desk, person, page):
     page.offer("day", desk.year.day("told"))
     page.offer("reply", "agrees")
     for name in page.fields(r"row\d+-told"):
-        if page[name]:
-            yield note(_turn_in(desk, page.row_of(name)), is_told=True, has_letter=True)
+        page.fill(name, "on")
+        yield note(_turn_in(desk, page.row_of(name)), is_told=True, has_letter=True)
 
 
 @answers(r"row.*-measure", "measures_sheet")

@@ -93,7 +93,7 @@ def test_once_all_are_told_the_step_asks_only_for_their_replies(on_paper: Plan, 
 
     def asks_for_replies() -> list[bool]:
         year, sheet = (clerk.get(reverse(name, args=[on_paper.code])).text for name in ("year_of", "telling_sheet"))
-        return ["登记有无异议" in year, "均已反馈" in sheet, "请取消勾选" not in sheet]
+        return ["登记有无异议" in year, "均已反馈" in sheet, "勾选已反馈的" not in sheet]
 
     assert asks_for_replies() == [False] * 3
     for about in on_paper.assessments.all():

@@ -111,7 +111,7 @@ class _Row(SheetRow):
         result = self.item.result
         page = reverse("result", args=[result.assessment.code])
         self.show(about=format_html('<a href="{}">{}</a>', page, result.assessment.subject.name))
-        self.initial.update(text=result.feedback_text, told=proposed(value=True))
+        self.initial["text"] = result.feedback_text
         if not (self.item.is_untold or self.item.is_undelivered or self.item.letter):
             self.show(told="")
         if not self.item.is_unacknowledged:
@@ -198,6 +198,12 @@ class TellingSheet(Sheet):
         return not any(row.is_untold or row.is_undelivered or row.letter for row in self.awaited)
 
     @property
+    def saves_only_words(self) -> bool:
+        """Return whether written evaluations were saved, but no row was ticked as told and no reply recorded."""
+        typed = [row.cleaned_data for row in self.filled_rows]
+        return not (self.only_awaits_replies or any(row.get("told") or row.get("reply") == _AGREES for row in typed))
+
+    @property
     def teller(self) -> Owner | None:
         return THE_OFFICE if self.cleaned_data.get("told_by") == "office" else None
 
@@ -212,7 +218,8 @@ class TellingSheet(Sheet):
     @property
     def other_days(self) -> dict[str, date]:
         """By a deputy's code, where a row dates its letter otherwise. The unrated take their meeting's first day."""
-        days = {row.item.result.assessment: row.cleaned_data.get("day") for row in self.filled_rows}
+        days = {each.result.assessment: self.letters_day for each in self.awaited if each.is_untold or each.letter}
+        days |= {row.item.result.assessment: row.cleaned_data.get("day") for row in self.filled_rows}
         if self.letters_day is None or set(days.values()) <= {None, self.letters_day}:
             return {}
         for about in (row.item for row in self.rows if isinstance(row, _UnratedRow)):

@@ -37,6 +37,9 @@ def telling_sheet(request: MemberRequest, code: str) -> HttpResponse:
         if sheet.only_prints:
             others = "".join(f"&day-{about}={day}" for about, day in sheet.other_days.items())
             return redirect(f"{letters}?day={sheet.letters_day or ''}{others}")
+        if sheet.saves_only_words:
+            messages.success(request, _("The written evaluations are saved. Nobody was ticked as told."))
+            return redirect("telling_sheet", plan.code)
         messages.success(request, _("Feedback saved."))
         if names := sheet.with_deadlines:
             words = _("Deadlines that measures already have do not move with the feedback. Check those of: %s.")

@@ -41,7 +41,7 @@ class Town:
         return tab
 
     def telling(self):
-        return Tab(self.signed_in(self.by), reverse("telling_sheet", args=[self.plan.code]), "day")
+        return Tab(self.signed_in(self.by), reverse("telling_sheet", args=[self.plan.code]), "day").tick_column("told")
 
     def raised(self, about=None):
         about = about or self.tang

@@ -97,7 +97,7 @@ def test_the_letter_has_the_day_and_the_deadline_of_the_others(about, people, ru
     refresh(Assessment, [about.pk])
     address = reverse("telling_sheet", args=[about.plan.code])
     assert about.subject.name in clerk.get(address).text
-    assert Tab(clerk, address, f"row{other.pk}-text").enter("day", str(day)).press().status == 302
+    assert Tab(clerk, address, f"row{other.pk}-text").tick_column("told").enter("day", str(day)).press().status == 302
 
     about, other = (Assessment.objects.get(pk=each.pk) for each in (about, other))
     due = measures_due_on(other)

@@ -31,8 +31,12 @@ def plan(people):
     return plan
 
 
-def sheet(client, plan):
+def untouched(client, plan):
     return Tab(client, reverse("telling_sheet", args=[plan.code]), cell(plan, 1, "text"))
+
+
+def sheet(client, plan):
+    return untouched(client, plan).tick_column("told")
 
 
 def cell(plan, place, name):
@@ -51,9 +55,19 @@ def test_all_are_told_on_one_day_unless_a_row_has_its_own(plan, people, signed_i
     assert "全部反馈意见书" in tab.client.get(tab.address).text
 
 
-def test_whoever_is_unticked_is_not_told(plan, people, signed_in):
-    sheet(signed_in(people.insider), plan).enter(cell(plan, 1, "told")).press()
+def test_only_those_who_are_ticked_are_told_also_after_going_back(plan, people, signed_in):
+    tab = untouched(signed_in(people.insider), plan)
+    tab.enter(cell(plan, 2, "told"), "on").press()
     assert told() == [None, days_ago(0)]
+    again = untouched(tab.client, plan)
+    assert (again[cell(plan, 1, "told")], again.press().status, told()) == ([], 422, [None, days_ago(0)])
+
+
+def test_words_that_are_saved_without_a_tick_tell_nobody_and_the_page_says_so(plan, people, signed_in):
+    tab = untouched(signed_in(people.insider), plan)
+    answer = tab.enter(cell(plan, 1, "text"), "请多走访选民。").press().response
+    assert (told(), Result.objects.first().feedback_text) == ([None, None], "请多走访选民。")
+    assert "没有勾选已反馈的对象" in tab.client.get(answer.url).text
 
 
 def test_the_reply_for_all_is_recorded_unless_a_row_has_its_own(plan, people, signed_in):

@@ -68,6 +68,8 @@ def test_open_items_are_worked_on_after_the_year_and_closed_ones_stay_closed(tow
     seal_bundle(plan=town_plan, by=people.insider, cut_off=True)
     report_upward(plan=town_plan, by=people.insider)
     assert Plan.objects.get().state == "finished"
+    play.acknowledged(ours)
+    play.acknowledged(other)
     assert (play.waiting(town_plan), stage_of(town_plan, people)) == (["rectification.carry_out"], "late")
     assert "落实整改并报送" in sign_in(people.deputy).get("/").text
     assert escalate_overdue() == 1
@@ -109,7 +111,7 @@ def test_an_upgrade_gives_a_finished_year_its_to_dos(people):
     with_item, poor, good = (make_assessment(plan, mandate) for mandate in mandates)
     scale = plan.parameters["scale"]["value"]
     for about, grade in ((with_item, scale[0]), (poor, scale[-1]), (good, scale[0])):
-        make_result(about, grade=grade, state="fed_back", notified_at=timezone.now())
+        make_result(about, grade=grade, state="acknowledged", notified_at=timezone.now())
     with_item.items.create(problem="走访偏少", source="self", state="under_way")
     Plan.objects.update(state="finished")
     Todo.objects.all().delete()

@@ -50,8 +50,11 @@ ARCHIVE = DeskPage(_("Archive"), "archive", opens=lambda year: not year["to_seal
 PROGRESS = DeskPage(
     _("Record progress of measures"),
     "progress_sheet",
-    (rectification.CARRY_OUT, rectification.SIGN_OFF),
+    (rectification.CARRY_OUT,),
     delay=2,
     opens=lambda year: year["in_force"] and year["planned"],
+)
+SIGNING_OFF = DeskPage(
+    rectification.SIGN_OFF.title, "progress_sheet", (rectification.SIGN_OFF,), delay=2, opens=lambda _year: False
 )
 DISPUTES = DeskPage(rectification.RULE.title, "progress_sheet", (rectification.RULE,), opens=lambda _year: False)

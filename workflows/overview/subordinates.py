@@ -3,10 +3,10 @@
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Case, CharField, Count, F, FilteredRelation, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models import Case, CharField, F, FilteredRelation, OuterRef, Q, QuerySet, Subquery, When
 from django.db.models import Value as Text
 from django.db.models.expressions import Combinable
-from django.db.models.functions import Cast, Coalesce, Concat
+from django.db.models.functions import Cast, Concat
 from django.utils import timezone
 
 from evaluation.base.core.models import Todo
@@ -18,6 +18,7 @@ from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import plans_seen_by
 from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR, Participation, PlanState, Process, SubjectKind
+from evaluation.cycle.plan.todos import subject_is_late
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import standings
 from evaluation.cycle.result.models import Result
@@ -96,11 +97,10 @@ def _deputies(*conditions: Q) -> Combinable:
 
 def _progress() -> dict[str, Combinable]:
     waiting = Todo.objects.filter(period=Concat(Text("plan:"), Cast(OuterRef("plan__pk"), CharField())))
-    late = waiting.filter(due_on__lt=timezone.localdate()).order_by().values("period")
     return {
         "deputies": _deputies(),
         "accepted": _deputies(Q(report__state="accepted")),
-        "late": Coalesce(Subquery(late.annotate(found=Count("*")).values("found")), 0),
+        "late": _deputies(subject_is_late()),
         "due_first": Subquery(waiting.order_by("due_on", "pk").values("kind")[:1]),
     }
 

@@ -42,7 +42,7 @@ def report(assessment: Any, year: Year) -> tuple[object, str]:
     if found.state != "accepted" and getattr(getattr(assessment, "result", None), "tally_id", None):
         # the meeting was held on paper: nobody waits for the report
         return gettext("Not entered") if found.state == ReportState.DRAFTING else ReportState(found.state).label, ""
-    late = found.state != "accepted" and found.due_on and found.due_on < year.today
+    late = found.state in {ReportState.DRAFTING, ReportState.RETURNED} and assessment.is_late
     return ReportState(found.state).label, "done" if found.state == "accepted" else "late" if late else "now"
 
 
@@ -115,7 +115,6 @@ class YearTable(Table):
         "delivery",
         "group__name",
         "report__state",
-        "report__due_on",
         "result__state",
         "result__grade",
         "result__standing_json",
@@ -167,6 +166,14 @@ class YearTable(Table):
             reason = self.year.inside and not record.ended_with_term and record.participation_reason
             parts.append(format_html('<p class="soft">{}</p>', labelled(words, reason) if reason else words))
         return SafeString(" ".join(parts))
+
+    def render_opinions(self, record: Any, column: StageColumn) -> object:
+        """Say how many of them the pages of opinions count: those that were collected before the meeting."""
+        total = column.render(record, self)
+        if total is None or record.opinions_collected == record.opinions_kept:
+            return total
+        part = gettext("collected beforehand: %d") % record.opinions_collected
+        return format_html("{} <small>{}</small>", total, part)
 
     def value_name(self, value: str) -> str:
         return value

@@ -14,23 +14,24 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.core.models import Todo
 from evaluation.base.core.tables import number_of
+from evaluation.base.core.todos import late as late_todos
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import AgendaItem
 from evaluation.cycle.meeting.queries import rated_in
-from evaluation.cycle.opinion.queries import released
+from evaluation.cycle.opinion.queries import current_closings, number_heard, released
 from evaluation.cycle.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
 from evaluation.cycle.plan.on_paper import ENTERED_ELSEWHERE, has_reports_on_paper, stages_on_paper
 from evaluation.cycle.plan.queries import counted_in, own_part, rules_of, schedule_of
 from evaluation.cycle.plan.states import SEALED, Participation, PlanState, Stage
 from evaluation.cycle.plan.steps import is_demanded, listed_stages, steps_of
-from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.plan.todos import period_of, subject_is_late
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import ESCALATED
 from evaluation.cycle.rectification.states import DONE, ItemState
 from evaluation.cycle.rectification.todos import outlasting_the_stage
 from evaluation.cycle.result.raised_counts import number_counted
-from evaluation.cycle.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
+from evaluation.cycle.result.todos import GIVE_RESULT, HAND_OVER
 from evaluation.cycle.result.work_deadline import rectification_ends
 from workflows.definitions import flow_of, steps_in, unrecorded
 from workflows.graph import nodes_before
@@ -75,7 +76,6 @@ def _steps_asking(*to_rectify: str) -> QuerySet[PlanStep]:
         was_reached=Exists(tasks),
         done_on=done_on(),
         still_collects=still_collects(),
-        next_measure_due=Subquery(rectifying.exclude(due_on=None).order_by("due_on").values("due_on")[:1]),
         open_items=Case(When(stage=Stage.RECTIFICATION, then=open_items), default=0),
         has_carried=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"), state=ItemState.CARRIED_OVER)),
         has_items=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"))),
@@ -144,22 +144,17 @@ class Year:
         return Assessment.objects.filter(self._seen)
 
     @cached_property
-    def _late(self) -> Q:
-        late = Q(period=period_of(self.plan), subject_type="plan.assessment", due_on__lt=self.today)
-        return Q(pk__in=Todo.objects.filter(late).values("subject_id"))
-
-    @cached_property
     def _escalated(self) -> Q:
         return Q(pk__in=Item.objects.filter(ESCALATED, assessment__plan=self.plan.pk).values("assessment"))
 
     @property
     def lines(self) -> QuerySet[Assessment]:
         """The deputies, late ones first, in one query. `YearTable` adds what only the rows of its page need."""
-        return _lines(self._seen, self._late, self._escalated)
+        return _lines(self._seen, subject_is_late(), self._escalated)
 
     @cached_property
     def stages(self) -> list[dict[str, object]]:
-        """The stage line: a stage is over when the last deputy has passed it, and late when its day has gone by."""
+        """The stage line: a stage is over when the last deputy has passed it, and late when it has a late to-do."""
         states = {stage: self._state(stage) for stage in self.listed}
         return [
             {
@@ -234,19 +229,18 @@ class Year:
         return "now" if self._asked and days and days[0] <= self.today <= days[1] else "next"
 
     def _past_its_day(self, stage: Stage) -> str:
-        """Measures with later days of their own make the stage late only once those have passed."""
-        if stage != Stage.RECTIFICATION:
-            return "late" if stage != Stage.FEEDBACK or self._feedback_is_owed else "now"
-        step = self._dated_steps[0]  # each has the plan's figures
-        if step.next_measure_due and step.next_measure_due < self.today:
+        """Return "late" only if a to-do of the stage is. Extensions, measures and replies have days of their own."""
+        if stage in self._late_stages:
             return "late"
+        if stage != Stage.RECTIFICATION:
+            return "now"
+        step = self._dated_steps[0]  # each has the plan's figures
         return "now" if step.has_undated_measure or self.plan.is_review else "done"
 
-    @property
-    def _feedback_is_owed(self) -> bool:
-        """Deputies who were told have days of their own for a reply."""
-        owed = [kind.name for kind in (GIVE_RESULT, HAND_OVER, ANSWER, READ_REMARKS)]
-        return Todo.objects.filter(period=period_of(self.plan), kind__in=owed).exists()
+    @cached_property
+    def _late_stages(self) -> set[str]:
+        found = late_todos().filter(period=period_of(self.plan)).order_by().values_list("kind", flat=True).distinct()
+        return {kinds()[kind][1] for kind in found if kind not in PRIVATE}
 
     def _last(self, stage: Stage) -> date | None:
         planned = self.schedule[stage][1] if stage in self.schedule else None
@@ -271,7 +265,7 @@ class Year:
 
     @cached_property
     def counts(self) -> dict[str, int]:
-        found = _counts(self._seen, self._late, self._escalated, rated_in(self.rules))
+        found = _counts(self._seen, subject_is_late(), self._escalated, rated_in(self.rules))
         return Counter(*found)  # all 0 while nobody takes part
 
     @property
@@ -326,6 +320,7 @@ def _lines(seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment]:
         is_escalated=escalated,
         meeting_state=Subquery(places.values("meeting__state")[:1]),
         opinions_kept=number_counted(),
+        opinions_collected=number_heard(),
         items_all=number_of(Item.objects.all(), "assessment"),
     ).order_by("participation", "-is_late", "order", "pk")
 
@@ -337,6 +332,7 @@ def _counts(seen: Q, late: Q, escalated: Q, rated: Q) -> QuerySet[Assessment, An
         "deputies": Count("pk"),
         "accepted": Count("pk", filter=Q(report__state="accepted")),
         "heard": Count("pk", filter=Exists(heard)),
+        "collected": Count("pk", filter=Exists(current_closings()) | Q(result__isnull=False)),
         "late": Count("pk", filter=late),
         "rated": Count("pk", filter=rated and rated | Q(result__isnull=False)),  # a joined meeting has its own rules
         "graded": Count("result"),

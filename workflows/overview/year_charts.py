@@ -50,7 +50,7 @@ class YearCharts:
         of, rated = counts["deputies"], counts["rated"]
         reached = [(self.year.accepted_label, counts["accepted"], of)]
         if Stage.OPINIONS in self.year.listed and Stage.OPINIONS not in self.plan.on_paper and self.year.inside:
-            reached.append((_("Opinions gathered"), counts["heard"], of))
+            reached.append((_("Opinions gathered"), counts["collected"], of))
         reached += [(_("Evaluated"), counts["graded"], rated), (_("Notified of result"), counts["notified"], rated)]
         title = _("%(done)s of %(of)s deputies have completed evaluation") % {"done": counts["notified"], "of": rated}
         if counts["notified"] == rated:

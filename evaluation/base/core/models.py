@@ -1,3 +1,5 @@
+from datetime import date
+
 from django.conf import settings
 from django.db import models
 from django.utils import timezone
@@ -235,6 +237,10 @@ class Todo(models.Model):
 
     def __str__(self) -> str:
         return self.key
+
+    def is_late_on(self, day: date) -> bool:
+        """Return whether its day has passed. One that lapses by itself, like the time to object, is never late."""
+        return self.due_on is not None and self.due_on < day and self.expires_on is None
 
 
 class ListColumns(models.Model):

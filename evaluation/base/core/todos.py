@@ -197,6 +197,11 @@ def todos_in(period: str) -> QuerySet[Todo]:
     return Todo.objects.filter(period=period)
 
 
+def late() -> QuerySet[Todo]:
+    """Return the to-dos that are overdue, by the rule of `Todo.is_late_on`."""
+    return Todo.objects.filter(due_on__lt=timezone.localdate(), expires_on=None)
+
+
 def expired() -> QuerySet[Todo]:
     """To-dos whose last day has passed: their subjects need a refresh."""
     return Todo.objects.filter(expires_on__lt=timezone.localdate())

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Iterator
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
-from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
+from django.db.models import Exists, Expression, F, Max, OuterRef, Q, QuerySet
 
 from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.tables import number_of, word_filter
@@ -229,10 +229,11 @@ def last_heard(*assessments: Assessment) -> date | None:
 
 def not_closed(assessments: QuerySet[Assessment]) -> QuerySet[Assessment]:
     """Those of them whose collection nobody has closed."""
-    return assessments.exclude(Exists(_current_closings()))
+    return assessments.exclude(Exists(current_closings()))
 
 
-def _current_closings() -> QuerySet[CollectionClosing]:
+def current_closings() -> QuerySet[CollectionClosing]:
+    """Return, for a query of assessments, the closing that holds for each."""
     return CollectionClosing.objects.filter(assessment=OuterRef("pk"), reopened_at=None)
 
 
@@ -250,7 +251,7 @@ def within_reach(by: Membership) -> QuerySet[Assessment]:
     """The deputies who report this year and are this person's to collect about, each with `is_closed`."""
     running = Assessment.objects.filter(collector(by), *(condition.holds for condition in in_open_year("")))
     found = running.select_related("plan", "mandate__deputy", "group", "reviewer__user")
-    return found.defer("plan__parameters").annotate(is_closed=Exists(_current_closings()))
+    return found.defer("plan__parameters").annotate(is_closed=Exists(current_closings()))
 
 
 @once_per_page
@@ -307,10 +308,13 @@ def other_posters(poster: OpinionPoster) -> list[OpinionPoster]:
 
 def with_heard(assessments: QuerySet[Assessment]) -> QuerySet[Assessment]:
     """Each with `heard`: how many opinions count for the deputy, and `unread`: how many wait."""
-    counted = Opinion.objects.filter(
-        Q(~Q(state=OpinionState.SET_ASIDE), *(also() for also in ALSO_COUNTED.values()), _connector=Q.OR)
-    )
-    return assessments.annotate(heard=number_of(counted, "assessment"), unread=number_of(waiting(), "assessment"))
+    return assessments.annotate(heard=number_heard(), unread=number_of(waiting(), "assessment"))
+
+
+def number_heard() -> Expression:
+    """Return, for `annotate` on assessments, how many opinions were collected about each and not set aside."""
+    counts = Q(~Q(state=OpinionState.SET_ASIDE), *(also() for also in ALSO_COUNTED.values()), _connector=Q.OR)
+    return number_of(Opinion.objects.filter(counts), "assessment")
 
 
 def open_poster(code: str) -> OpinionPoster | None:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from operator import attrgetter
 
-from django.db.models import QuerySet, prefetch_related_objects
+from django.db.models import Exists, OuterRef, Q, QuerySet, prefetch_related_objects
 
 from documents.registry import dotted_path
 from evaluation.base.core import todos
@@ -136,6 +136,15 @@ def ask_deputy(kind: Kind, about: Assessment, due_on: date | None, expires_on: d
     if about.subject.deputy_id is None:
         return _ask(kind, Who(Role.ORGANISER), about, due_on, expires_on)
     return _ask(kind, Who(Role.DEPUTY, about.group_id, deputy_id=about.subject.deputy_id), about, due_on, expires_on)
+
+
+def subject_is_late() -> Q:
+    """Select the assessments whose deputy or unit is late with something that is theirs to do.
+
+    Those are the kinds of to-do that the office can only record. What waits for a reviewer makes no deputy late.
+    """
+    own = [name for name, kind in todos.KINDS.items() if kind.to_record]
+    return Q(Exists(todos.late().filter(subject_type="plan.assessment", subject_id=OuterRef("pk"), kind__in=own)))
 
 
 def ask_reviewer(kind: Kind, about: Assessment, due_on: date | None) -> Todo:

@@ -156,7 +156,7 @@ def _of_items(about: Assessment, account: Account, items: Sequence[Item], *, has
     """Open items are asked for whatever the state of their list, their result and their year."""
     stage_ends, states = rectification_ends(about), {item.state for item in items}
     if handed_in := [item for item in items if item.state == ItemState.HANDED_IN and not item.awaits_ruling]:
-        yield ask_reviewer(SIGN_OFF, about, min(_days(handed_in), default=stage_ends))
+        yield ask_reviewer(SIGN_OFF, about, stage_ends and max([stage_ends, *_days(handed_in)]))
     if has_left:
         if states != {ItemState.HANDED_IN}:
             yield ask_office(END, about, None)

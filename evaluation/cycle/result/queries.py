@@ -209,7 +209,7 @@ def last_day_to_object(result: Result) -> date | None:
 def time_to_object_from(result: Result) -> date | None:
     """The day on which the deputy was told, or that was entered: an earlier day never shortens the time to object.
 
-    Nor does it begin before a letter that is to follow.
+    Nor does it begin before a letter that is to follow. If the year is sealed without one, it begins on that day.
     """
     if result.notified_at is None:
         return None
@@ -217,7 +217,10 @@ def time_to_object_from(result: Result) -> date | None:
     plan = result.assessment.plan
     if fed_back := fed_back_on(result) if rules_of(plan).objections else entered:
         return max(entered, fed_back)
-    return None if plan.state == PlanState.RUNNING else entered
+    if plan.state == PlanState.RUNNING:
+        return None
+    sealed = plan.bundles.first()
+    return max(entered, timezone.localdate(sealed.sealed_at)) if sealed else entered
 
 
 def measures_due(plan: Plan, notified: date | None, ends: date | None = None) -> date | None:

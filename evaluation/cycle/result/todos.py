@@ -120,11 +120,21 @@ def todos_of_letters(assessments: Sequence[Assessment]) -> Iterator[Todo]:
 
 @about_deputies("result", lasting=True)
 def todos_after_sealing(assessments: Sequence[Assessment]) -> Iterator[Todo]:
-    """Sealing does not end an objection."""
-    for about in assessments:
-        result = getattr(about, "result", None)
-        if result and result.state == ResultState.DISPUTED and about.plan.state != PlanState.RUNNING:
+    """Sealing ends neither an objection nor a running time to object or to reply."""
+    sealed = [about for about in assessments if hasattr(about, "result") and about.plan.state != PlanState.RUNNING]
+    prefetch_related_objects(sealed, "result__objections", "result__handovers")
+    for about in sealed:
+        result = about.result
+        if result.state == ResultState.DISPUTED:
             yield ask_reviewer(ANSWER, about, None)
+        elif _may_reply(about) and (last := last_word_on(result, about)) and not is_final(result, about):
+            kind = ACKNOWLEDGE_REPLY if result.state == ResultState.ANSWERED else ACKNOWLEDGE
+            yield ask_deputy(kind, about, last, last)
+
+
+def _may_reply(about: Assessment) -> bool:
+    takes_part = about.participation == Participation.ACTIVE and not about.subject.has_left()
+    return takes_part and about.result.notified_at is not None and asks_for(about.plan, ACKNOWLEDGE.name)
 
 
 @about_deputies("result__tally", lasting=True)

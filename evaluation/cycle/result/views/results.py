@@ -6,6 +6,7 @@ from math import ceil
 from typing import Any
 
 from django.http import HttpResponse, HttpResponseRedirect
+from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
@@ -14,6 +15,7 @@ from evaluation.base.core.tables import render_list, table_as_excel, wants_excel
 from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.announcement import A_TABLE
 from evaluation.cycle.meeting.queries import poll_of, rules_of
@@ -97,7 +99,16 @@ def results(request: MemberRequest, code: str) -> HttpResponse:
     if wants_excel(request):
         found = list(seen_at(request.membership, meeting_for(request, code)))
         return table_as_excel(request, ResultSheetTable(found))
+    if request.membership.role == Role.DEPUTY and (own := _only_own_result(request, code)):
+        return redirect("result", own.assessment.code)
     return RESULTS.show(request, code)
+
+
+def _only_own_result(request: MemberRequest, code: str) -> Result | None:
+    """Return the reader's own result, if the meeting shows them no other. Its page says all that this one would."""
+    found = list(seen_at(request.membership, meeting_for(request, code))[:2])
+    is_own = len(found) == 1 and found[0].assessment.subject.deputy_id == request.membership.deputy_id
+    return found[0] if is_own else None
 
 
 @require_POST

@@ -1,19 +1,26 @@
 """Whether an installation holds anything that would be missed. The demonstration does once somebody works in it."""
 
-from django.db.models import Max, Model
+from typing import Any
+
+from django.db.models import Max, QuerySet
 
 from evaluation.base.core.installation.demonstration import is_demonstration, made_up, note_made_up
 from evaluation.base.roster.accounts.demo_accounts import demo_accounts
-from evaluation.base.roster.models import Deputy, TableImport, VoterRep
+from evaluation.base.roster.models import Deputy, RosterImport, TableImport, VoterRep
 from evaluation.cycle.plan.models import Plan
 
 LAST_ROW = "last row"
 # real work begins with one of these; to try the made-up offices adds none
-ENTERED: dict[str, type[Model]] = {"deputy": Deputy, "voter": VoterRep, "plan": Plan, "table": TableImport}
+ENTERED: dict[str, QuerySet[Any]] = {
+    "deputy": Deputy.objects.all(),
+    "voter": VoterRep.objects.all(),
+    "plan": Plan.objects.all(),
+    "table": TableImport.objects.exclude(kind=RosterImport.KIND),  # a roster counts by the people whom it adds
+}
 
 
 def _last_rows() -> dict[str, int]:
-    return {name: model._default_manager.aggregate(last=Max("pk"))["last"] or 0 for name, model in ENTERED.items()}  # noqa: SLF001 - Django documents it
+    return {name: rows.aggregate(last=Max("pk"))["last"] or 0 for name, rows in ENTERED.items()}
 
 
 def _last_made_up_rows() -> dict[str, int]:

@@ -38,7 +38,6 @@ TRIED = 8  # controls of one form, to find two that are stored
 # Besides forms with a password, and the pages of a vote, which need no sign-in. By the address to which a form is sent.
 EXCEPTIONS = {
     "write_report": "A report keeps both texts, and the writer chooses passage by passage.",
-    "answer_table": "The preview of an import saves nothing; it belongs to the person who uploaded the file.",
 }
 # the sweep must find these, or its filling has gone wrong
 EXPECTED = {

@@ -26,7 +26,9 @@ BY_HAND = {
     },
     "evaluation/cycle/plan/views/editing.py": {"publish_plan": "shows what is missing instead of a form"},
     "evaluation/outcomes/points/views/ledgers.py": {"_received": "a calculation; nothing is done"},
-    "evaluation/base/roster/views/tables.py": {"confirm_table": "the preview comes back with its stored answers"},
+    "evaluation/base/roster/views/tables.py": {
+        "_confirm": "the preview comes back with its stored answers",
+    },
     "evaluation/base/roster/views/table_imports.py": {
         "_save": "the preview is no form; it stays with its answers",
         "_obstacle": "says why there is no button",

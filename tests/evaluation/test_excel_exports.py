@@ -13,7 +13,7 @@ from django.utils.timezone import localdate, make_aware
 from openpyxl import load_workbook
 
 from evaluation.base.roster.actions.accounts import make_personal_link
-from evaluation.base.roster.models import Membership, UploadedTable
+from evaluation.base.roster.models import Membership, TableImport
 from evaluation.base.roster.presenters.preview import SHOWN
 from evaluation.cycle.archive.models import Paper
 from evaluation.cycle.meeting.actions.prepare import create_meeting
@@ -120,12 +120,12 @@ def test_all_of_a_preview_not_only_the_lines_that_the_page_shows(
     ]
     browser = signed_in(people.insider)
     whole, invalid = (
-        UploadedTable.objects.create(congress=people.town, by=people.insider.user, file_name="名册.xlsx", data=data)
+        TableImport.objects.create(congress=people.town, by=people.insider, kind="roster", data=data)
         for data in (workbook(DEPUTY_HEADER, *new), workbook(*TOWN_ROSTER, ("3", "=1+1", "猫", "一组")))
     )
-    found = rows(browser, "preview_table", str(whole.pk))
+    found = rows(browser, "table_import", str(whole.pk))
     assert len([line for line in found if str(line[2]).startswith("林")]) == SHOWN + 5
-    errors = rows(browser, "preview_table", str(invalid.pk))
+    errors = rows(browser, "table_import", str(invalid.pk))
     assert errors
     assert all(type(line[1]) is int or line[1] == "—" for line in errors), "a number, or the table as a whole"
     assert any(line[1] == 10 for line in errors)

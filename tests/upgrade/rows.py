@@ -1,5 +1,6 @@
 """Whether a migration has kept every stored value. Reads plain SQL: today's models do not fit the old tables."""
 
+import json
 from collections import Counter
 
 from django.db import connection
@@ -49,6 +50,8 @@ def losses(before, after, changed=CHANGED):
         if table in changed or not old:
             continue
         new = after.get(table)
+        if table == "roster_rosterimport":
+            old, new = _rosters(old, after["roster_tableimport"])  # noqa: PLW2901
         if not new:
             yield f"{table}: all {len(old)} rows are gone"
             continue
@@ -60,6 +63,17 @@ def losses(before, after, changed=CHANGED):
         elif lost := _values(old, columns) - _values(new, columns):
             differing = [column for column in columns if _values(old, [column]) - _values(new, [column])]
             yield f"{table}: {lost.total()} rows are changed or gone ({', '.join(differing)}): {next(iter(lost))[:300]}"
+
+
+def _rosters(stored, imports):
+    """Imported rosters move to the other imports, with all that is needed to undo them."""
+
+    def kept(row, undo):
+        same = {column: row[column] for column in ("congress_id", "by_id", "file_name", "made_at", "undone_at")}
+        return same | {"undo": json.dumps(undo, sort_keys=True)}
+
+    old = [kept(row, {part: json.loads(row[part]) for part in ("created", "changed")}) for row in stored]
+    return old, [kept(row, json.loads(row["undo"])) for row in imports if row["kind"] == "roster"]
 
 
 def _by_meaning(copies):

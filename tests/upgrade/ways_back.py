@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
+from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -13,11 +14,11 @@ from evaluation.base.core.models import Todo
 from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.actions.congress import correct_term, take_back_term
 from evaluation.base.roster.actions.mandates import add_deputy
-from evaluation.base.roster.models import Mandate, Membership, Term, User
+from evaluation.base.roster.models import Mandate, Membership, RosterImport, StandingMember, Term, User, VoterRep
 from evaluation.base.roster.states import Role
 from evaluation.cycle.archive.actions.seal_bundle import correct_bundle
 from evaluation.cycle.archive.queries import current_bundle
-from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.models import Attendee, Meeting
 from evaluation.cycle.meeting.queries import poll_of
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.plan.actions.assessments import add_assessment, remove_assessment
@@ -92,6 +93,21 @@ def undo_a_change_of_term(term, by):
     assert (list(mandates.all()), list(roles.all()), set(Todo.objects.values_list("key"))) == before
 
 
+def undo_a_roster(done, by):
+    """The roster is found among the recent imports, and its page takes back exactly the people whom it added."""
+    clerk, address = sign_in(by), reverse("table_import", args=[done.pk])
+    assert address in clerk.get(reverse("import_roster")).text
+    undo = reverse("undo_table_import", args=[done.pk])
+    assert undo in clerk.get(address).text
+    before, added = _listed_people(), len(done.created["VoterRep"] + done.created["StandingMember"])
+    clerk.post(undo)
+    assert _listed_people() == before - added
+
+
+def _listed_people() -> int:
+    return VoterRep.objects.count() + StandingMember.objects.count()
+
+
 def withdraw_a_tally(meeting, by):
     withdraw_tally(meeting=meeting, reason=REASON, by=by)
     assert (results_of(meeting).exists(), bool(_asked(meeting.plan))) == (False, True)
@@ -144,12 +160,22 @@ def _deletable() -> Iterator[Meeting]:
             yield meeting
 
 
+def _unused_rosters() -> Iterator[RosterImport]:
+    """Yield the imports of voter representatives or members, none of whom is on a meeting's list."""
+    for done in RosterImport.objects.all():
+        voters, members = done.created["VoterRep"], done.created["StandingMember"]
+        invited = Attendee.objects.filter(Q(voter__in=voters) | Q(member__in=members))
+        if (voters or members) and not invited.exists():
+            yield done
+
+
 SEALED = (PlanState.SEALED, PlanState.FINISHED)
 ROWS = {
     delete_a_draft: lambda: Plan.objects.filter(state=PlanState.DRAFT),
     delete_a_meeting: _deletable,
     add_a_deputy: lambda: (plan for plan in Plan.objects.filter(state=PlanState.RUNNING) if plan.is_year),
     undo_a_change_of_term: lambda: Term.objects.filter(ended_on=None, mandates__isnull=False),
+    undo_a_roster: _unused_rosters,
     withdraw_a_tally: lambda: _tallied(PlanState.RUNNING),
     correct_a_sealed_tally: lambda: _tallied(*SEALED),
     withdraw_a_sealed_meeting: lambda: _meetings(*SEALED).filter(state="closed"),

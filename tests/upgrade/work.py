@@ -70,6 +70,7 @@ from workflows.rehearsal.year import PLAYERS  # noqa: F401 - importing them regi
 
 def demonstration(known, clock, out):
     """Each of the three offices does what its home page asks for next."""
+    ways_back.take(ways_back.undo_a_roster)
     assert authenticate(RequestFactory().post("/"), username="yunlan-organiser", password=PASSWORD)
 
     if connection.vendor == "sqlite":  # it takes long, and on PostgreSQL the vote left open goes the same way
@@ -122,6 +123,7 @@ def sealed_year(known, clock, out):
 
 def meetings(known, clock, out):
     """Results and the final version stand as they were, the review is sealed, and an opinion nobody read waits."""
+    ways_back.take(ways_back.undo_a_roster)
     review, single, joint = (known[name] for name in ("review", "single", "joint"))
     single, joint = Meeting.objects.get(code=single), Meeting.objects.get(code=joint)
     assert [result.summary for result in results_of(single)] == ["满意", "不满意"]
@@ -238,6 +240,7 @@ def _check_what_was_raised(known):
 
 def county_returns(known, clock, out):
     """Each return reads as it was stored, the sum names its towns, and a stored file is read again."""
+    ways_back.take(ways_back.undo_a_roster)
     county = _world("yunlan", clock, out)
     _check_returns(county, known)
     assert ReturnedDeputy.objects.get().mandate.deputy.congress == county.congress

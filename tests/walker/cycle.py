@@ -142,10 +142,6 @@ class Cycle:
         return roster.PersonalLink.objects.create(user=self.user, congress=self.people.town, **facts)
 
     @cached_property
-    def uploaded_table(self) -> roster.UploadedTable:
-        return roster.UploadedTable.objects.create(congress=self.people.town, by=self.by.user, data=roster_file(NEW))
-
-    @cached_property
     def roster_import(self) -> roster.RosterImport:
         take(self.people, roster_file(NEW))
         return roster.RosterImport.objects.get()

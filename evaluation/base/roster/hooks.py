@@ -13,15 +13,15 @@ if TYPE_CHECKING:
     from django.db.models import Exists
 
     from evaluation.base.core.transitions import Condition
-    from evaluation.base.roster.importing.importer import Importer
+    from evaluation.base.roster.importing.importer import BaseImporter
     from evaluation.base.roster.models import TableImport
     from evaluation.base.roster.seats.reported import ReportSource
 
 # By the name of the annotation: what a higher app needs on every page, read in one query with the user's roles.
 READ_WITH_ROLES: Registry[Exists] = Registry()
 
-# By kind: the importers. A subclass of `Importer` adds itself.
-IMPORTERS: Registry[type[Importer]] = Registry()
+# By kind: the importers. A subclass of `BaseImporter` adds itself.
+IMPORTERS: Registry[type[BaseImporter]] = Registry()
 
 # A sentence that names what was issued on the basis of this import, which is about this year; empty if nothing was.
 ISSUED_SINCE_IMPORT: Registry[Callable[[TableImport, int], str]] = Registry()

@@ -33,12 +33,19 @@ from evaluation.base.roster.models import (
     RosterImport,
     TableImport,
     Term,
-    UploadedTable,
     User,
 )
 from evaluation.base.roster.relations import administrator_of_user, ender, home_of_user, office_or_leader, staff
 from evaluation.base.roster.seats.holding import in_open_term, running, with_correctable_end
 from evaluation.base.roster.states import HANDED_OVER, OFFICE_ROLES, Role
+
+
+def imports_open_to(by: Membership) -> Q:
+    """An organiser has all imports of the office, an administrator its rosters, and anybody their own."""
+    if by.role == Role.ORGANISER:
+        return Q(congress=by.congress_id)
+    rosters = Q(congress=by.congress_id, kind=RosterImport.KIND) if by.role in OFFICE_ROLES else Q()
+    return Q(by=by.pk) | rosters
 
 
 class OfList(Transition[Congress]):
@@ -88,7 +95,6 @@ of_user = partial(Transition, rows=User.objects.all, who=administrator_of_user)
 of_group = partial(
     Transition, rows=DeputyGroup.objects.select_related("congress").all, who=office_or_leader(group="pk")
 )
-of_table = partial(Transition, rows=UploadedTable.objects.select_related("congress").all, who=staff(*OFFICE_ROLES))
 of_list = partial(OfList, rows=Congress.objects.all, who=staff(*OFFICE_ROLES, congress="pk"))
 of_mandate = partial(Transition, rows=mandates, who=staff(*OFFICE_ROLES, congress="deputy__congress"))
 of_term = partial(
@@ -132,10 +138,7 @@ TAKE_BACK_OTHER_TERM = Transition(
     back=Correction(RECORD_OTHER_TERM.name),
 )
 
-STORE_TABLE = of_congress("roster.store_table", back=Undo("roster.discard_table"))
-ANSWER_TABLE = of_table("roster.answer_table", back=REPEAT)
 MATCH_COLUMN = of_congress("roster.match_column", back=REPEAT)
-DISCARD_TABLE = of_table("roster.discard_table", back=Correction("roster.store_table"))
 IMPORT = of_congress(
     "roster.import_roster", back=Correction("roster.undo_import")
 )  # one at a time: two at once would make the same person twice
@@ -150,7 +153,7 @@ UNDO_IMPORT = Transition(
 UNDO_TABLE_IMPORT = Transition(  # the importer then checks the transition of what was imported
     "roster.undo_table_import",
     rows=TableImport.objects.select_related("congress").all,
-    who=lambda by: Q(congress=by.congress_id) if by.role == Role.ORGANISER else Q(by=by.pk),
+    who=imports_open_to,
     needs=[Condition(Q(undone_at=None) & ~Q(undo={}, removed__isnull=True), ImportBuiltOn)],
     back=REDO,
 )

@@ -65,7 +65,14 @@ class TallyImporter(Importer):
         """A column that one ballot leaves out may count on another."""
         return f"{self.kind}:{self.meeting.plan.code}"
 
-    def read(self, data: bytes, answers: dict[str, str] | None = None, *, checked: bool = True) -> Reading:  # noqa: ARG002 - nothing is asked of the database
+    def read(
+        self,
+        data: bytes,
+        answers: dict[str, str] | None = None,
+        *,
+        checked: bool = True,  # noqa: ARG002 - nothing is asked of the database
+        replacing: bool = False,  # noqa: ARG002 - nothing is stored
+    ) -> Reading:
         return read_tally(data, self._names, self._rules, self._group, self.remembered() | (answers or {}))
 
     def show(self, request: MemberRequest, reading: Reading) -> HttpResponse:

@@ -201,7 +201,7 @@ class GridImporter(ReplacingImporter):
             finding for finding in findings.all if finding.row not in places or not finding.facts.get("recorded")
         ]
         for activity in dict.fromkeys(
-            row.source.activity for row, _listed in differences.staying if row.stays == NO_COLUMN
+            row.source.activity for row, _listed in differences.staying if row.stays == str(NO_COLUMN)
         ):
             _ask_about_removing(activity, findings)
         redated = {before.source.activity.pk for before, _after in differences.changed if not before.source.mandate}

@@ -8,10 +8,8 @@ from django.utils import timezone
 from evaluation.base.core.lists.columns import Offer
 from evaluation.base.roster.actions.accounts import make_personal_link
 from evaluation.base.roster.actions.other_terms import record_other_term
-from evaluation.base.roster.models import RosterImport, TableImport, UploadedTable
-from evaluation.base.roster.saving.undoing import TABLES
+from evaluation.base.roster.models import TableImport
 from tests.people import PASSWORD, People
-from tests.tables import TOWN_ROSTER, workbook
 
 TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
@@ -61,20 +59,15 @@ same_person        GET    200     404    404    404    404   404     404    404 
 resolve_same_person POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 import_roster      GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 import_roster      POST   422     404    404    404    404   404     404    404    422   | 422    404   422    | in
-preview_table      GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
-confirm_table      POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
-answer_table       POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 edit_listed_person GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
 edit_listed_person POST   422     404    404    404    404   404     404    404    422   | 404    404   404    | in
 set_listed_person  POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
-discard_table      POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 save_list_columns  POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 table_import       GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 table_import       POST   200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 replace_table_import GET  set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 replace_table_import POST set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 undo_table_import  POST   409     404    404    404    404   404     404    404    404   | 404    404   404    | in
-undo_import        POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 settings           GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 choose_areas       GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 choose_areas       POST   set     404    404    404    404   404     404    404    set   | set    404   set    | in
@@ -125,11 +118,6 @@ enrol_voters       POST   set     set    set    404    404   404     404    404 
 
 def arguments(people: People) -> dict[str, dict[str, Any]]:
     record_other_term(congress=people.town, level="district", place="云岚区", number=11, by=people.insider)
-    table = UploadedTable.objects.create(
-        congress=people.town, by=people.insider.user, file_name="名册.xlsx", data=workbook(*TOWN_ROSTER)
-    )
-    nothing: dict[str, list[str]] = {model.__name__: [] for model, _path in TABLES}
-    done = RosterImport.objects.create(congress=people.town, by=people.insider, created=nothing)
     card, _secret = make_personal_link(
         user=people.deputy.user, congress=people.town, expires_at=timezone.now() + timedelta(days=9), by=people.insider
     )
@@ -139,7 +127,6 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     saved = TableImport.objects.create(
         congress=people.town, by=people.insider, kind="earlier-results", saved_at=timezone.now()
     )
-    waiting = {"number": table.pk}
     return {
         "guide": {"name": "hold-the-meeting"},
         "deputy": deputy,
@@ -148,16 +135,11 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "end_mandate": mandate,
         "move_mandate": mandate,
         "resume_mandate": mandate,
-        "preview_table": waiting,
-        "confirm_table": waiting,
-        "answer_table": waiting,
         "edit_listed_person": {"listed": "voters", "number": people.voter_rep.pk},
         "set_listed_person": {"listed": "voters", "number": people.voter_rep.pk},
-        "undo_import": {"number": done.pk},
         "table_import": {"number": saved.pk},
         "replace_table_import": {"number": saved.pk},
         "undo_table_import": {"number": saved.pk},
-        "discard_table": waiting,
         "choose_voters": {"number": people.first_group.pk},
         "rename_group": {"number": people.first_group.pk},
         "rename_department": {"number": people.town.departments.create(name="水利站").pk},

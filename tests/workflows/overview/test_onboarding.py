@@ -17,7 +17,7 @@ from tests.people import People, make_deputy, sign_in
 def test_an_import_leads_back_to_the_steps_that_asked_for_it(people: People, query: str, page: str) -> None:
     clerk, table = sign_in(people.insider), SimpleUploadedFile("名册.xlsx", roster(NEW))
     preview = clerk.post(reverse("import_roster") + query, {"table": table}, follow=True).context
-    confirmed = clerk.post(reverse("confirm_table", args=[preview["table"].pk]), {"shown": preview["preview"].digest})
+    confirmed = clerk.post(reverse("table_import", args=[preview["table"].pk]), {"confirm": preview["preview"].digest})
     assert confirmed.url == reverse(page)
 
 

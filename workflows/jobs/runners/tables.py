@@ -1,10 +1,12 @@
 """A worker saves a long table that was confirmed in its preview."""
 
+from typing import cast
+
 from django.utils import translation
 
 from evaluation.base.roster.actions.table_imports import SAVE_TABLE, read_upload, save_upload
 from evaluation.base.roster.errors import PreviewChanged
-from evaluation.base.roster.importing.importer import importer_of
+from evaluation.base.roster.importing.importer import Importer, importer_of
 from evaluation.base.roster.models import TableImport
 from evaluation.base.roster.presenters.table_import import digest_of
 from workflows.jobs.registry import Ending, Style, runner
@@ -18,7 +20,7 @@ def save_table(work: Work) -> Ending | None:
     if table is None:  # saved already, or replaced by another upload
         return None
     with translation.override(work.facts["language"]):
-        importer = importer_of(table, table.by)
+        importer = cast("Importer", importer_of(table, table.by))
         reading, replacement = read_upload(importer, table)
         if not reading.is_settled or digest_of(reading, replacement) != work.facts["digest"]:
             raise PreviewChanged

@@ -1,59 +1,24 @@
-"""Keep an uploaded roster, import it as previewed, and undo the import."""
+"""Import a roster as previewed, and undo the import."""
 
-from collections.abc import Collection
-from datetime import timedelta
+from typing import Any
 
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.accounts.lapsing import following_leaders, restoring_leaders
 from evaluation.base.roster.comparing.preview import LISTED, Preview, preview_of
 from evaluation.base.roster.comparing.steps import Answers
-from evaluation.base.roster.errors import OpenQuestions, PreviewStale, TableErrors
-from evaluation.base.roster.models import Congress, KnownColumn, KnownRepeat, Membership, RosterImport, UploadedTable
+from evaluation.base.roster.errors import DoneBefore, OpenQuestions, PreviewStale, TableErrors
+from evaluation.base.roster.models import Congress, KnownColumn, KnownRepeat, Membership, RosterImport, TableImport
 from evaluation.base.roster.parsing import ParsedTable
 from evaluation.base.roster.saving.rows import mark_namesakes, record_correction, save_deputies, save_listed
 from evaluation.base.roster.saving.undoing import difference, revert, rows_of
 from evaluation.base.roster.seats.changes import changing_seats, release_seats
 from evaluation.base.roster.standing_aside import stays_aside
-from evaluation.base.roster.transitions import (
-    ANSWER_TABLE,
-    DISCARD_TABLE,
-    IMPORT,
-    MATCH_COLUMN,
-    STORE_TABLE,
-    UNDO_IMPORT,
-)
+from evaluation.base.roster.transitions import IMPORT, MATCH_COLUMN, UNDO_IMPORT
 from evaluation.base.table_reader.headers import plain_word
-
-# -- Stores an uploaded table between preview and confirmation.
-
-
-RETENTION = timedelta(days=1)
-
-
-@action(STORE_TABLE)
-def store_table(*, congress: Congress, file_name: str, data: bytes, by: Membership) -> Logged[UploadedTable]:
-    """Keep a table until it is confirmed. The person's earlier one and those a day old are removed."""
-    UploadedTable.objects.filter(by=by.user, congress=congress).delete()
-    UploadedTable.objects.filter(made_at__lt=timezone.now() - RETENTION).delete()
-    table = UploadedTable.objects.create(congress=congress, by=by.user, file_name=file_name[-120:], data=data)
-    return Logged(table, {"size": len(data)})
-
-
-@action(ANSWER_TABLE)
-def answer_table(
-    *, table: UploadedTable, answers: Answers, by: Membership, undone: Collection[str] = (), kind: str = ""
-) -> Logged[None]:
-    """Store the user's answers from the preview. They are applied on import.
-
-    `undone` are answers that are taken back, `kind` is what the table holds.
-    """
-    table.answers = {key: answer for key, answer in {**table.answers, **answers}.items() if key not in undone}
-    table.kind = kind or table.kind
-    table.save(update_fields=["answers", "kind"])
-    return Logged(None, {"answers": len(answers)}, table.congress)
 
 
 @action(MATCH_COLUMN)
@@ -62,16 +27,6 @@ def match_column(*, congress: Congress, word: str, field: str, by: Membership) -
     word = clean_text(plain_word(word), 60)
     KnownColumn.objects.update_or_create(congress=congress, word=word, defaults={"field": field})
     return Logged(None, {"word": word, "field": field})
-
-
-@action(DISCARD_TABLE)
-def discard_table(*, table: UploadedTable, by: Membership) -> Logged[None]:
-    """Delete an upload that was imported or abandoned."""
-    table.delete()
-    return Logged(None, about=table.congress)
-
-
-# -- Imports a spreadsheet atomically, exactly as previewed.
 
 
 UNDOABLE_IMPORTS = 5  # imports that can be undone: they hold telephone numbers, so older ones are removed
@@ -87,13 +42,16 @@ def import_roster(
     shown: str = "",
     answers: Answers | None = None,
     file_name: str = "",
+    table: TableImport | None = None,
 ) -> Logged[Preview]:
     """Save a parsed table and return the changes made.
 
-    `shown` is the digest of the preview that a person confirmed. Raises TableErrors (nothing is saved),
-    OpenQuestions while it is doubtful who votes or who is meant, NoTerm, and PreviewStale when somebody changed
-    the roster in between.
+    `shown` is the digest of the preview that a person confirmed, and `table` its upload. Raises TableErrors (nothing
+    is saved), OpenQuestions while it is doubtful who votes or who is meant, NoTerm, DoneBefore, and PreviewStale when
+    somebody changed the roster in between.
     """
+    if table and not TableImport.objects.filter(pk=table.pk, saved_at=None).exists():
+        raise DoneBefore
     preview = preview_of(congress, parsed, answers)
     if preview.errors or preview.kind is None:
         raise TableErrors(count=len(preview.errors))
@@ -114,12 +72,21 @@ def import_roster(
     repeats = [KnownRepeat(congress=congress, digest=digest) for digest in set(preview.identified.one_person)]
     KnownRepeat.objects.bulk_create(repeats, ignore_conflicts=True)
     changes = difference(before, rows_of(congress))
-    if any(any(rows.values()) for rows in changes.values()):
-        RosterImport.objects.create(congress=congress, by=by, file_name=file_name, **changes)
-        older = RosterImport.objects.filter(congress=congress).values_list("pk", flat=True)[UNDOABLE_IMPORTS:]
-        RosterImport.objects.filter(pk__in=list(older)).delete()
+    table = table or TableImport(congress=congress, by=by, kind=RosterImport.KIND, file_name=file_name[-120:])
+    _keep_as_saved(table, preview, changes)
     counts = {name: len(getattr(preview, name)) for name in ("created", "changed", "left_alone", "warnings")}
     return Logged(preview, {"kind": preview.kind, **counts})
+
+
+def _keep_as_saved(table: TableImport, preview: Preview, changes: dict[str, dict[str, Any]]) -> None:
+    """Forget the file and what was typed, and keep what is needed to undo the import."""
+    numbers = {"created": len(preview.created), "changed": len(preview.changed)}
+    table.summary = _("Spreadsheet imported: %(created)s created, %(changed)s changed.") % numbers
+    table.saved_at, table.data, table.answers = timezone.now(), b"", {}
+    table.undo = changes if any(any(rows.values()) for rows in changes.values()) else {}
+    table.save()
+    older = RosterImport.objects.filter(congress=table.congress_id).values_list("pk", flat=True)[UNDOABLE_IMPORTS:]
+    TableImport.objects.filter(pk__in=list(older)).delete()
 
 
 def _correct_names(preview: Preview, by: Membership) -> None:
@@ -135,7 +102,7 @@ def _correct_names(preview: Preview, by: Membership) -> None:
 def undo_import(*, done: RosterImport, by: Membership) -> Logged[None]:
     """Undo a whole import. Raises ImportInUse if other data already depends on it."""
     release_seats(done.congress_id, [int(pk) for pk in done.created.get("Mandate", ())])
-    with restoring_leaders(done.congress_id, by, done.made_at), changing_seats(done.congress_id):
+    with restoring_leaders(done.congress_id, by, done.saved_at or done.made_at), changing_seats(done.congress_id):
         revert(done)
     done.undone_at = timezone.now()
     done.save(update_fields=["undone_at"])

@@ -1,8 +1,9 @@
-"""Tables of other modules between upload and confirmation, and their undoing. Saving is each module's own action."""
+"""Tables between upload and confirmation, and their undoing. Saving is each module's own action."""
 
 from collections import ChainMap
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from datetime import timedelta
 from uuid import uuid4
 
 from django.db import transaction
@@ -13,20 +14,22 @@ from evaluation.base.core import jobs
 from evaluation.base.core.models import Job
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
-from evaluation.base.roster.actions.importing import RETENTION
 from evaluation.base.roster.errors import DoneBefore, ImportBuiltOn, PreviewChanged
-from evaluation.base.roster.importing.importer import Importer, Saved, importer_of
+from evaluation.base.roster.importing.importer import BaseImporter, Importer, Saved, importer_of
 from evaluation.base.roster.importing.replacing import Replacement, ReplacingImporter
 from evaluation.base.roster.models import KnownAnswer, Membership, TableImport
 from evaluation.base.roster.transitions import UNDO_TABLE_IMPORT
 from evaluation.base.table_reader.records import Reading
 
+RETENTION = timedelta(days=1)  # of a table that is not confirmed
 _MOST_RECALLED = 20  # files whose answers are proposed
 SAVE_TABLE = "tables.save"
 REPLACES = "replaces"  # among the answers: the IDs of the imports that the clerk chose to replace, with commas
 
 
-def keep_upload(importer: Importer, file_name: str, data: bytes, replaces: TableImport | None = None) -> TableImport:
+def keep_upload(
+    importer: BaseImporter, file_name: str, data: bytes, replaces: TableImport | None = None
+) -> TableImport:
     """Keep a table until it is confirmed. The person's earlier one of this kind and those a day old are removed."""
     by, waiting = importer.by, TableImport.objects.filter(saved_at=None)
     waiting.filter(by=by, kind=importer.kind, target=importer.target).delete()
@@ -52,7 +55,9 @@ def remember(congress_id: int, memory: str, answers: Mapping[str, str], undone: 
 
 
 @transaction.atomic
-def keep_answers(importer: Importer, table: TableImport, answers: Mapping[str, str], undone: Collection[str]) -> None:
+def keep_answers(
+    importer: BaseImporter, table: TableImport, answers: Mapping[str, str], undone: Collection[str]
+) -> None:
     """Answers about columns and values are remembered for the office's later tables; the others are for this one."""
     # an empty cell ("value:FIELD:") means something else in every table
     lasting = {key for key in answers if key.startswith(("column:", "value:")) and not key.endswith(":")}
@@ -130,7 +135,7 @@ def saving_job(table: TableImport) -> Job | None:
     return Job.objects.filter(congress=table.congress_id, key__startswith=f"table:{table.pk}:").order_by("pk").last()
 
 
-def check_order_of_undoing(importer: Importer, done: TableImport) -> None:
+def check_order_of_undoing(importer: BaseImporter, done: TableImport) -> None:
     """Raise ImportBuiltOn for an import that was replaced, or whose removed rows a later one may have brought back."""
     later = done.replaced_by
     if later is None and isinstance(importer, ReplacingImporter) and done.replaced.exists():

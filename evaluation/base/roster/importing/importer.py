@@ -40,17 +40,13 @@ class Saved:
     removed: dict[str, Any] | None = None  # by a replacement
 
 
-class Importer(ABC):
+class BaseImporter(ABC):
     """One kind of table for one person and one `target`, such as an activity's code. Declared in `importers.py`.
 
     Making one checks the person's permission, and raises Http404 or a refusal.
     """
 
     kind: ClassVar[str]
-    button: ClassVar[Promise]
-    caution: Promise | str = ""  # shown above the button
-    our_total: ClassVar[Promise] = gettext_lazy("After the import")  # heads `Comparison.ours`
-    at_once: ClassVar[int | None] = None  # a confirmed table with more rows is saved by a worker
     shares: ClassVar[tuple[str, ...]] = ()  # how questions begin whose answers hold in whichever table they were given
 
     def __init_subclass__(cls) -> None:
@@ -59,11 +55,6 @@ class Importer(ABC):
 
     def __init__(self, by: Membership, target: str = "") -> None:
         self.by, self.target = by, target
-
-    @property
-    @abstractmethod
-    def layout(self) -> Layout:
-        """The columns."""
 
     @property
     @abstractmethod
@@ -84,24 +75,13 @@ class Importer(ABC):
         """Return whether the answer about this column or value holds for later tables too."""
         return True
 
-    def target_of(self, reading: Reading) -> str:  # noqa: ARG002 - for subclasses
-        """Return the target that an unchecked upload is meant for, which need not be that of the page."""
-        return self.target
+    def known_answers(self) -> QuerySet[KnownAnswer]:
+        ours = Q(*(Q(question__startswith=start) for start in self.shares), memory=self.memory, _connector=Q.OR)
+        return KnownAnswer.objects.filter(ours, congress=self.by.congress_id)
 
-    def on_record(self, reading: Reading) -> Iterable[OnRecord]:  # noqa: ARG002 - for subclasses
-        """Yield the rows of the file that are about something stored. `check` and `save` get them completed."""
-        return ()
-
-    def check(self, reading: Reading) -> None:  # noqa: B027 - optional
-        """Add what only the database can tell to `reading.findings`."""
-
-    def show(self, request: MemberRequest, reading: Reading) -> HttpResponse | None:  # noqa: ARG002 - for subclasses
-        """The page that answers a table which is only tried. None for one that is saved."""
-        return None
-
-    def save(self, reading: Reading) -> Saved:
-        """Save a reading without errors through the module's actions. May raise a Refusal."""
-        raise NotImplementedError
+    def remembered(self) -> dict[str, str]:
+        known = self.known_answers().values_list("question", "answer")
+        return {key: answer for key, answer in known if self.remembers(key)}
 
     def check_undo(self, done: TableImport) -> None:  # noqa: B027 - optional
         """Raise ImportBuiltOn, naming what stands in the way of `undo`. Writes nothing."""
@@ -112,6 +92,39 @@ class Importer(ABC):
 
     def undo(self, done: TableImport) -> None:
         """Take back what `save` did. Raises ImportBuiltOn."""
+        raise NotImplementedError
+
+
+class Importer(BaseImporter):
+    """A kind of table that declares its columns. Only a roster has a reader of its own."""
+
+    button: ClassVar[Promise]
+    caution: Promise | str = ""  # shown above the button
+    our_total: ClassVar[Promise] = gettext_lazy("After the import")  # heads `Comparison.ours`
+    at_once: ClassVar[int | None] = None  # a confirmed table with more rows is saved by a worker
+
+    @property
+    @abstractmethod
+    def layout(self) -> Layout:
+        """The columns."""
+
+    def target_of(self, reading: Reading) -> str:  # noqa: ARG002 - for subclasses
+        """Return the target that an unchecked upload is meant for, which need not be that of the page."""
+        return self.target
+
+    def on_record(self, reading: Reading) -> Iterable[OnRecord]:  # noqa: ARG002 - for subclasses
+        """Yield the rows of the file that are about something stored. `check` and `save` get them completed."""
+        return ()
+
+    def check(self, reading: Reading) -> None:
+        """Add what only the database can tell to `reading.findings`."""
+
+    def show(self, request: MemberRequest, reading: Reading) -> HttpResponse | None:  # noqa: ARG002 - for subclasses
+        """The page that answers a table which is only tried. None for one that is saved."""
+        return None
+
+    def save(self, reading: Reading) -> Saved:
+        """Save a reading without errors through the module's actions. May raise a Refusal."""
         raise NotImplementedError
 
     @cached_property
@@ -147,14 +160,6 @@ class Importer(ABC):
             for trait, value in zip(traits, values, strict=True):
                 known[trait] += [value] if value else []
         return {name: [Namesake(printed, *same[printed]) for printed in same] for name, same in people.items()}
-
-    def known_answers(self) -> QuerySet[KnownAnswer]:
-        ours = Q(*(Q(question__startswith=start) for start in self.shares), memory=self.memory, _connector=Q.OR)
-        return KnownAnswer.objects.filter(ours, congress=self.by.congress_id)
-
-    def remembered(self) -> dict[str, str]:
-        known = self.known_answers().values_list("question", "answer")
-        return {key: answer for key, answer in known if self.remembers(key)}
 
     def read(
         self, data: bytes, answers: dict[str, str] | None = None, *, checked: bool = True, replacing: bool = False
@@ -201,12 +206,12 @@ def year_of_most(days: Iterable[object]) -> int | None:
     return next((year for year in usual if year <= timezone.localdate().year), None)
 
 
-def importer_of(table: TableImport, by: Membership) -> Importer:
+def importer_of(table: TableImport, by: Membership) -> BaseImporter:
     autodiscover_modules("importers")
     return IMPORTERS[table.kind](by, table.target)
 
 
-def importer_recognising(data: bytes, by: Membership) -> Importer | None:
+def importer_recognising(data: bytes, by: Membership) -> BaseImporter | None:
     autodiscover_modules("importers")
     return next((importer(by) for importer in IMPORTERS.values() if importer.recognises(data)), None)
 

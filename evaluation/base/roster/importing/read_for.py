@@ -7,13 +7,14 @@ from django.utils import timezone
 from documents.spelling import Spellings
 from evaluation.base.roster.comparing.steps import Answers
 from evaluation.base.roster.errors import UnreadableTable
-from evaluation.base.roster.models import Congress, KnownAnswer, UploadedTable
+from evaluation.base.roster.models import Congress, KnownAnswer, TableImport
 from evaluation.base.roster.office import deputies_level
 from evaluation.base.roster.parsing import KINDS, Kind, ParsedTable, ReadOptions, read_table
 from evaluation.base.roster.states import Level
 from evaluation.base.table_reader.sheets import UnreadableFile
 
 MEMORY = "rosters"
+LISTS = "kind"  # among the answers: whom the table lists, if the clerk has said so
 
 
 def read_for(
@@ -42,7 +43,7 @@ def _county_level_city(congress: Congress) -> str:
     return next((city[0] if len(city[0]) > 1 else "本市" for city in cities if city), "")
 
 
-def read_uploaded(table: UploadedTable) -> ParsedTable:
+def read_uploaded(table: TableImport) -> ParsedTable:
     """Read a table that waits in its preview, with all that was answered there."""
-    kind = next((kind for kind in KINDS if kind == table.kind), None)
+    kind = next((kind for kind in KINDS if kind == table.answers.get(LISTS)), None)
     return read_for(table.congress, bytes(table.data), kind, answers=table.answers, name=table.file_name)

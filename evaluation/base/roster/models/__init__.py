@@ -8,7 +8,6 @@ from evaluation.base.roster.models.tables import (
     KnownRepeat,
     RosterImport,
     TableImport,
-    UploadedTable,
 )
 from evaluation.base.roster.models.voters import ListedPerson, StandingMember, VoterRep
 
@@ -32,7 +31,6 @@ __all__ = [
     "StandingMember",
     "TableImport",
     "Term",
-    "UploadedTable",
     "User",
     "VoterRep",
 ]

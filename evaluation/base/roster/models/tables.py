@@ -1,25 +1,8 @@
+from typing import Any, ClassVar, cast
+
 from django.db import models
 
 from evaluation.base.roster.models.congress import Congress
-from evaluation.base.roster.models.people import User
-
-
-class UploadedTable(models.Model):
-    """A table between its preview and its confirmation; it holds telephone numbers and is removed either way."""
-
-    congress = models.ForeignKey(Congress, models.CASCADE, related_name="uploaded_tables")
-    by = models.ForeignKey(User, models.CASCADE, related_name="+")
-    kind = models.CharField(max_length=12, blank=True)  # chosen by the person; blank: as the header says
-    file_name = models.CharField(max_length=120)
-    data = models.BinaryField()
-    answers = models.JSONField(default=dict)  # what the person answered in the preview, e.g. {"votes:12": "no"}
-    made_at = models.DateTimeField(auto_now_add=True)
-
-    class Meta:
-        ordering = ["pk"]
-
-    def __str__(self) -> str:
-        return self.file_name
 
 
 class KnownRepeat(models.Model):
@@ -49,26 +32,8 @@ class KnownColumn(models.Model):
         return self.word
 
 
-class RosterImport(models.Model):
-    """A completed import, with what it created and changed so that it can be undone."""
-
-    congress = models.ForeignKey(Congress, models.CASCADE, related_name="imports")
-    by = models.ForeignKey("roster.Membership", models.PROTECT, related_name="+")
-    made_at = models.DateTimeField(auto_now_add=True)
-    file_name = models.CharField(max_length=120)
-    created = models.JSONField(default=dict)  # model → primary keys
-    changed = models.JSONField(default=dict)  # model → primary key → field → [before, after]
-    undone_at = models.DateTimeField(null=True, blank=True)
-
-    class Meta:
-        ordering = ["-pk"]
-
-    def __str__(self) -> str:
-        return self.file_name
-
-
 class TableImport(models.Model):
-    """Any other table: waiting in its preview with its file, then saved with what is needed to undo it."""
+    """An uploaded table: waiting in its preview with its file, then saved with what is needed to undo it."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     by = models.ForeignKey("roster.Membership", models.PROTECT, related_name="+")
@@ -101,6 +66,32 @@ class TableImport(models.Model):
     def is_standing(self) -> bool:
         """Return whether it saved something, and was neither undone nor replaced."""
         return self.has_undo and not self.replaced_by_id
+
+
+class SavedRosters(models.Manager["RosterImport"]):
+    def get_queryset(self) -> models.QuerySet["RosterImport"]:
+        return super().get_queryset().filter(kind=RosterImport.KIND).exclude(undo={})
+
+
+class RosterImport(TableImport):
+    """The import of a roster that changed something."""
+
+    KIND = "roster"
+
+    objects: ClassVar[SavedRosters] = SavedRosters()
+
+    class Meta:
+        proxy = True
+
+    @property
+    def created(self) -> dict[str, list[str]]:
+        """Return the primary keys of the rows that it made, by model."""
+        return cast("dict[str, list[str]]", self.undo["created"])
+
+    @property
+    def changed(self) -> dict[str, dict[str, Any]]:
+        """Return what it changed: model → primary key → field → [before, after]."""
+        return cast("dict[str, dict[str, Any]]", self.undo["changed"])
 
 
 class KnownAnswer(models.Model):

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -84,8 +84,18 @@ class PersonLine:
     what: list[str]
 
 
+class PageParts(NamedTuple):
+    """The templates that fill in the preview: what saving would do, further questions and checks, and the rows."""
+
+    summary: str
+    checks: str
+    rows: str
+
+
 class PreviewPage:
     """What the page of a preview shows. `row` is the line whose cells are being corrected."""
+
+    parts = PageParts("roster/roster_summary.html", "roster/roster_checks.html", "roster/roster_rows.html")
 
     def __init__(
         self, preview: Preview, answers: Answers | None = None, *, row: int = 0, shown: int | None = SHOWN
@@ -132,9 +142,16 @@ class PreviewPage:
         return voting_groups(self.preview.steps) if self.preview.kind != "deputies" else []
 
     @property
-    def unread_columns(self) -> list[str]:
-        """Words of columns that nobody has matched yet."""
-        return [str(finding.facts["word"]) for finding in self.preview.warnings if finding.code == "column_unread"]
+    def column_questions(self) -> list[Question]:
+        """Ask about each column that nobody has matched yet."""
+        choices = [("", _("Do not import this column")), *self.fields.items()]
+        words = (finding.facts["word"] for finding in self.preview.warnings if finding.code == "column_unread")
+        return [Question(f"column:{word}", str(word), choices) for word in words]
+
+    @property
+    def shows_findings(self) -> bool:
+        """Return whether there is a list of a known kind, in which cells can be corrected."""
+        return bool(self.preview.kind) and not self.has_no_list
 
     @property
     def fields(self) -> dict[str, str]:

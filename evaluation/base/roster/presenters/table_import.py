@@ -17,7 +17,7 @@ from evaluation.base.roster.importing.replacing import Replacement
 from evaluation.base.roster.models import TableImport
 from evaluation.base.roster.parsing import Finding
 from evaluation.base.roster.presenters.account import FileAccount, Question
-from evaluation.base.roster.presenters.preview import SHOWN, CellLine, corrected_lines
+from evaluation.base.roster.presenters.preview import SHOWN, CellLine, PageParts, corrected_lines
 from evaluation.base.roster.wording import reason_of, reason_on_sheet, row_in_sentence, row_label
 from evaluation.base.table_reader.headers import plain_word
 from evaluation.base.table_reader.layouts import Column
@@ -121,6 +121,9 @@ class ImportPage:
 
     A file that is added has an `addition` if it could replace an import instead.
     """
+
+    parts = PageParts("roster/table_summary.html", "roster/table_checks.html", "roster/table_rows.html")
+    shows_findings = True
 
     def __init__(
         self,

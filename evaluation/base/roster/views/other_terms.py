@@ -36,7 +36,7 @@ def record_other_term(request: MemberRequest, level: str) -> HttpResponse:
     """`?table=`: asked from the preview of that roster, to which the page leads back."""
     term, table = _latest_term(request, level), waiting_table(request)
     stored = {"place": term.place, "number": term.number, "started_on": term.started_on} if term else {}
-    back = reverse("preview_table", args=[table.pk]) if table else reverse("terms")
+    back = reverse("table_import", args=[table.pk]) if table else reverse("terms")
     return answer(
         request,
         partial(other_terms.record_other_term, congress=request.membership.congress, level=Level(level)),
@@ -62,7 +62,7 @@ def change_other_term(request: MemberRequest, level: str) -> HttpResponse:
         if named := preview.parsed.terms.get(level):
             proposed["number"] = named.number
     seats = Mandate.objects.filter(term__congress=congress, term__ended_on=None, level=level, ended_on=None)
-    back = reverse("preview_table", args=[table.pk]) if table else reverse("terms")
+    back = reverse("table_import", args=[table.pk]) if table else reverse("terms")
     return answer(
         request,
         partial(other_terms.change_other_term, congress=congress, level=Level(level)),

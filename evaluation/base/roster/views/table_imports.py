@@ -1,7 +1,8 @@
-"""The preview, confirmation and undoing of every table but the rosters, which are also compared with the lists."""
+"""The preview, confirmation, replacing and undoing of every table."""
 
 import re
 from functools import partial
+from typing import cast
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -9,8 +10,6 @@ from django.db import transaction
 from django.db.models import Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import reverse
-from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
@@ -23,12 +22,15 @@ from evaluation.base.roster.actions import table_imports as actions
 from evaluation.base.roster.errors import DoneBefore, PreviewGone, UnreadableTable
 from evaluation.base.roster.forms.table_answers import answers_given
 from evaluation.base.roster.forms.tables import TableForm, UndoForm
-from evaluation.base.roster.importing.importer import Importer, importer_of
+from evaluation.base.roster.importers import RosterImporter
+from evaluation.base.roster.importing.importer import BaseImporter, Importer, importer_of
 from evaluation.base.roster.importing.replacing import Replacement, ReplacingImporter
 from evaluation.base.roster.models import TableImport
 from evaluation.base.roster.presenters.table_import import MOST_LOST, AdditionPage, ImportPage, digest_of
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.transitions import UNDO_TABLE_IMPORT
+from evaluation.base.roster.views.imported import say_saved
+from evaluation.base.roster.views.tables import review_roster
 from evaluation.base.table_reader.records import Reading
 
 IMPORT_ID = re.compile(r"[0-9]{1,18}")
@@ -61,6 +63,13 @@ def table_import(request: MemberRequest, number: int) -> HttpResponse:
         table.delete()
         messages.info(request, _("The spreadsheet was not imported."))
         return redirect(importer.back)
+    if isinstance(importer, RosterImporter):
+        return review_roster(request, importer, table)
+    return _review(request, cast("Importer", importer), table)
+
+
+def _review(request: MemberRequest, importer: Importer, table: TableImport) -> HttpResponse:
+    """Show a waiting table's preview, or take what was sent from it."""
     if request.method == "GET":
         return _preview(request, importer, table)
     shown = request.POST.get("confirm", request.POST.get("replace"))
@@ -70,7 +79,7 @@ def table_import(request: MemberRequest, number: int) -> HttpResponse:
     if was_unread:  # the answers may have named the columns that tell its year
         target = importer.target_of(importer.read(bytes(table.data), table.answers, checked=False))
         TableImport.objects.filter(pk=table.pk).update(target=target)
-    return redirect("table_import", number)
+    return redirect("table_import", table.pk)
 
 
 def _keep_answers(request: MemberRequest, importer: Importer, table: TableImport) -> bool:
@@ -107,9 +116,10 @@ def _why_another_look(table: TableImport) -> str:
     return _("Nothing was imported yet. Your changes are in the preview: check it again.")
 
 
-def _saved_or_saving(request: MemberRequest, importer: Importer, table: TableImport) -> HttpResponse | None:
+def _saved_or_saving(request: MemberRequest, importer: BaseImporter, table: TableImport) -> HttpResponse | None:
     """None while the table waits in its preview, which then says why a worker could not save it."""
-    job = actions.saving_job(table) if importer.at_once and not table.saved_at else None
+    may_be_long = isinstance(importer, Importer) and importer.at_once
+    job = actions.saving_job(table) if may_be_long and not table.saved_at else None
     is_polled = "HX-Request" in request.headers
     if job and job.state in {Job.State.WAITING, Job.State.CLAIMED}:
         template = "roster/saving_job.html" if is_polled else "roster/table_saving.html"
@@ -124,7 +134,7 @@ def _saved_or_saving(request: MemberRequest, importer: Importer, table: TableImp
     return None
 
 
-def _obstacle(importer: Importer, done: TableImport) -> str:
+def _obstacle(importer: BaseImporter, done: TableImport) -> str:
     """Why the import can no longer be undone."""
     try:
         if done.has_undo:
@@ -164,9 +174,7 @@ def _save(
     except Refusal as refusal:
         messages.error(request, str(refusal))
         return _preview(request, importer, table, status=refusal.status)
-    link = reverse("table_import", args=[table.pk])
-    undoable = format_html('{} <a href="{}">{}</a>', saved.message, link, _("Undo import"))
-    messages.success(request, undoable if saved.undo or saved.removed else saved.message)
+    say_saved(request, table, saved.message, can_be_undone=bool(saved.undo or saved.removed))
     return redirect(importer.back)
 
 

@@ -21,7 +21,7 @@ from evaluation.base.roster.actions.setting_up import set_up_subordinate
 from evaluation.base.roster.forms.office import CloseTermForm, CongressForm, CorrectTermForm, OpenTermForm
 from evaluation.base.roster.importing.read_for import read_uploaded
 from evaluation.base.roster.lower_offices import level_below
-from evaluation.base.roster.models import Term, UploadedTable, User
+from evaluation.base.roster.models import RosterImport, TableImport, Term, User
 from evaluation.base.roster.office import deputies_level
 from evaluation.base.roster.queries.other_terms import latest_other_terms
 from evaluation.base.roster.queries.visible import congresses_visible_to
@@ -46,10 +46,10 @@ def terms(request: MemberRequest) -> HttpResponse:
     return render_list(request, table, "roster/terms.html", context | others)
 
 
-def waiting_table(request: MemberRequest) -> UploadedTable | None:
+def waiting_table(request: MemberRequest) -> TableImport | None:
     """Return the person's uploaded roster that `?table=` names."""
     by, number = request.membership, request.GET.get("table", "")
-    tables = UploadedTable.objects.filter(by=by.user, congress=by.congress).only("pk")
+    tables = TableImport.objects.filter(by=by, kind=RosterImport.KIND, saved_at=None).only("pk")
     return next((table for table in tables if str(table.pk) == number), None) if number else None
 
 
@@ -65,7 +65,7 @@ def open_term(request: MemberRequest) -> HttpResponse:
     """`?table=`, `?for=deputy`: asked on the way to that import or form, to which it leads back."""
     table = waiting_table(request)
     named = read_uploaded(table).terms.get(deputies_level(request.membership.congress)) if table else None
-    back = reverse("preview_table", args=[table.pk]) if table else ""
+    back = reverse("table_import", args=[table.pk]) if table else ""
     back = reverse("add_deputy") if request.GET.get("for") == "deputy" else back
     return answer(
         request,

@@ -13,7 +13,7 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from documents.characters import one_line, printable
-from evaluation.base.roster.actions.importing import RETENTION
+from evaluation.base.roster.actions.table_imports import RETENTION
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.office import level_word
 from evaluation.base.roster.presenters.account import Question

@@ -48,7 +48,7 @@ from evaluation.work.suggestion.transitions import (
 )
 from evaluation.work.suggestion.wording import STEPS
 
-Named = TypeVar("Named", Mandate, str)
+Named = TypeVar("Named", bound=Mandate | str)
 ALIKE = 0.6  # of two titles, for one to be a correction of the other
 _MARKS = {NAME_KEY.name, CONFINE.name}  # steps that rest on nothing that a list says
 _RATING_COLUMNS = {"process", "result", "reason", "rated_on"}

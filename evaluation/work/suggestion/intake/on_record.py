@@ -37,7 +37,8 @@ def _pairs(
     reading: Reading, stored: Sequence[Suggestion], usual_day: date | None
 ) -> Iterator[tuple[Record, Suggestion]]:
     """Pair by number, unless the titles differ. A corrected list may have changed either."""
-    by_number, by_title = defaultdict(list), defaultdict(list)
+    by_number: dict[object, list[Suggestion]] = defaultdict(list)
+    by_title: dict[str, list[Suggestion]] = defaultdict(list)
     for suggestion in stored:
         by_number[suggestion.number].append(suggestion)
         by_title[squeezed(suggestion.title)].append(suggestion)

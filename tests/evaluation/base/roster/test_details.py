@@ -75,7 +75,7 @@ def test_an_import_previews_saves_and_undoes_them(people, signed_in):
     address = clerk.post(reverse("import_roster"), {"table": file}).url
     page = clerk.get(address)
     assert [text for text in TEXTS.values() if f"→ {text}" not in page.text] == []
-    clerk.post(f"{address}confirm/", {"shown": page.context["preview"].digest})
+    clerk.post(address, {"confirm": page.context["preview"].digest})
     assert (details_of(known), details_of("新来人")) == (STORED, STORED)
     undo_import(done=RosterImport.objects.get(), by=people.insider)
     assert details_of(known) == before

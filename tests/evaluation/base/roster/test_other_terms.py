@@ -9,7 +9,7 @@ from django.utils import timezone
 from evaluation.base.core.pages.asks import asked_of
 from evaluation.base.roster.actions.other_terms import change_other_term, record_other_term, take_back_other_term
 from evaluation.base.roster.errors import TermBackwards
-from evaluation.base.roster.models import Mandate, OtherTerm, PriorReport, UploadedTable
+from evaluation.base.roster.models import Mandate, OtherTerm, PriorReport, TableImport
 from evaluation.base.roster.seats.holding import holds_seat
 from evaluation.base.roster.seats.reported import reported_years
 from evaluation.base.roster.states import Level
@@ -52,9 +52,9 @@ def preview(clerk, title, *names):
 
 
 def confirm(clerk, page, **typed):
-    sent = {"kind": "deputies", "shown": page.context["preview"].digest}
+    sent = {"kind": "deputies", "confirm": page.context["preview"].digest}
     sent |= {f"own_term:district:{name}": value for name, value in typed.items()}
-    return clerk.post(reverse("confirm_table", args=[UploadedTable.objects.get().pk]), sent, follow=True)
+    return clerk.post(reverse("table_import", args=[TableImport.objects.get(saved_at=None).pk]), sent, follow=True)
 
 
 @pytest.mark.parametrize(
@@ -109,7 +109,7 @@ def test_a_title_that_names_another_term_is_asked_about(people, title):
     rows = "姓名,代表层级\n闻书远,区人大代表\n岑雨禾,镇人大代表\n"
     page = sign_in(people.insider).post(reverse("import_roster"), {"pasted": f"{title}\n{rows}"}, follow=True)
     assert 'value="term=yes"' in page.text
-    assert 'name="shown"' not in page.text
+    assert 'name="confirm"' not in page.text
 
 
 @pytest.mark.parametrize("is_recorded", [True, False])

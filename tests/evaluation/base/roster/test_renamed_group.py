@@ -3,9 +3,11 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.base.roster.actions.importing import store_table, undo_import
+from evaluation.base.roster.actions.importing import undo_import
+from evaluation.base.roster.actions.table_imports import keep_upload
 from evaluation.base.roster.comparing.preview import preview_of
 from evaluation.base.roster.errors import ImportInUse, OpenQuestions
+from evaluation.base.roster.importers import RosterImporter
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Deputy, DeputyGroup, Mandate, RosterImport, VoterRep
 from evaluation.base.roster.presenters.preview_data import preview_data
@@ -35,11 +37,11 @@ def groups_of_members() -> set[tuple[int, str]]:
 
 def test_the_page_asks_once_and_the_group_keeps_its_row(people, group):
     count, office = Deputy.objects.count(), sign_in(people.insider)
-    upload = store_table(congress=people.town, file_name="名册.csv", data=table(*[NOW] * 4), by=people.insider)
-    page = office.get(reverse("preview_table", args=[upload.pk]))
+    upload = keep_upload(RosterImporter(people.insider), "名册.csv", table(*[NOW] * 4))
+    page = office.get(reverse("table_import", args=[upload.pk]))
     assert (page.context["preview"].unanswered, page.text.count(f"“{WAS}”是否更名为“{NOW}”")) == (1, 1)
-    page = office.post(reverse("answer_table", args=[upload.pk]), {"answer": "group:3=yes"}, follow=True)
-    office.post(reverse("confirm_table", args=[upload.pk]), {"shown": page.context["preview"].digest})
+    page = office.post(reverse("table_import", args=[upload.pk]), {"answer": "group:3=yes"}, follow=True)
+    office.post(reverse("table_import", args=[upload.pk]), {"confirm": page.context["preview"].digest})
     assert (groups_of_members(), Deputy.objects.count()) == ({(group.pk, NOW)}, count)
 
 

@@ -14,7 +14,7 @@ from evaluation.base.roster.actions.importing import import_roster
 from evaluation.base.roster.actions.listed import choose_voters
 from evaluation.base.roster.errors import NotAllowed
 from evaluation.base.roster.importing.read_for import read_for
-from evaluation.base.roster.models import Deputy, Mandate, Membership, StandingMember, UploadedTable, VoterRep
+from evaluation.base.roster.models import Deputy, Mandate, Membership, StandingMember, TableImport, VoterRep
 from evaluation.base.roster.states import Sex
 from tests.people import People
 from tests.tables import DEPUTY_HEADER, TOWN_ROSTER, Row, workbook
@@ -114,10 +114,10 @@ def test_a_table_is_looked_at_before_it_is_taken_over(people: People, signed_in:
     shown = page.context["preview"].digest
     assert "手机号码" in page.content.decode()
     assert Deputy.objects.get(name="唐小溪").phone == before
-    answer = client.post(f"{where}confirm/", {"shown": shown})
+    answer = client.post(where, {"confirm": shown})
     assert answer.headers["Location"] == "/deputies/"
     assert Deputy.objects.get(name="唐小溪").phone == "13900000002"
-    assert not UploadedTable.objects.exists()
+    assert not TableImport.objects.exclude(data=b"").exists()
 
 
 @pytest.mark.slow
@@ -134,10 +134,10 @@ def test_going_back_to_a_table_that_was_taken_over_says_so(people: People, signe
     client = signed_in(people.insider)
     where = upload(client, *TOWN_ROSTER)
     shown = client.get(where).context["preview"].digest
-    client.post(f"{where}confirm/", {"shown": shown})
-    for answer in (client.get(where, follow=True), client.post(f"{where}confirm/", {"shown": shown}, follow=True)):
-        assert answer.redirect_chain == [("/tables/", 302)]
-        assert "没有重复办理" in answer.content.decode()
+    client.post(where, {"confirm": shown})
+    for answer in (client.get(where, follow=True), client.post(where, {"confirm": shown}, follow=True)):
+        assert "撤销导入" in answer.text
+    assert TableImport.objects.count() == 1
     assert signed_in(people.stranger).get(where).status_code == 404
 
 
@@ -147,10 +147,10 @@ def test_what_was_not_shown_is_not_taken_over(people: People, signed_in: SignedI
     where = upload(client, *TOWN_ROSTER)
     shown = client.get(where).context["preview"].digest
     Deputy.objects.filter(name="唐小溪").update(phone="13999999999")
-    answer = client.post(f"{where}confirm/", {"shown": shown})
+    answer = client.post(where, {"confirm": shown})
     assert answer.headers["Location"] == where
     assert Deputy.objects.get(name="唐小溪").phone == "13999999999"
-    assert client.post(f"{where}confirm/").headers["Location"] == where
+    assert client.post(where, {"confirm": ""}).headers["Location"] == where
 
 
 @pytest.mark.slow
@@ -159,8 +159,8 @@ def test_faults_are_listed_and_nothing_can_be_confirmed(people: People, signed_i
     person = ("1", "新来人", "女", None, None, "镇人大代表", None, "13900000002", None)
     where = upload(client, ("镇人大代表名册",), DEPUTY_HEADER, person, (*person[:3], "第9选区", *person[5:]))
     page = client.get(where).content.decode()
-    assert "confirm/" not in page
-    assert client.post(f"{where}confirm/", {"shown": ""}).status_code == 422
+    assert 'name="confirm"' not in page
+    assert client.post(where, {"confirm": client.get(where).context["preview"].digest}).url == where
     assert not Deputy.objects.filter(name="新来人").exists()
 
 
@@ -170,15 +170,15 @@ def test_a_table_nobody_wants_is_removed(people: People, signed_in: SignedIn) ->
     second = upload(client, *TOWN_ROSTER)
     assert client.get(first).status_code == 404
     assert signed_in(people.administrator).get(second).status_code == 404
-    client.post(f"{second}discard/")
-    assert not UploadedTable.objects.exists()
+    client.post(second, {"discard": ""})
+    assert not TableImport.objects.exclude(data=b"").exists()
 
 
 def test_a_picture_is_refused_at_once(people: People, signed_in: SignedIn) -> None:
     picture = SimpleUploadedFile("名册.xlsx", b"\x89PNG\r\n\x00")
     answer = signed_in(people.insider).post("/tables/", {"table": picture})
     assert answer.status_code == 422
-    assert not UploadedTable.objects.exists()
+    assert not TableImport.objects.exclude(data=b"").exists()
 
 
 @pytest.mark.parametrize(

@@ -13,8 +13,10 @@ from django.utils import timezone
 from documents.papers import render
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.actions.congress import close_term
-from evaluation.base.roster.actions.importing import import_roster, store_table, undo_import
+from evaluation.base.roster.actions.importing import import_roster, undo_import
 from evaluation.base.roster.actions.mandates import edit_deputy, end_mandate, resume_mandate
+from evaluation.base.roster.actions.table_imports import keep_upload
+from evaluation.base.roster.importers import RosterImporter
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Constituency, Mandate, RosterImport, StandingMember, VoterRep
 from evaluation.base.roster.seats.holding import holds_seat, seated
@@ -366,14 +368,12 @@ def test_voters_rate_only_their_own_constituency_after_one_button(hall, people, 
 @pytest.mark.parametrize(("typed", "imported"), [("2026-05-31", True), ("某日", False)])
 def test_what_is_typed_in_the_preview_arrives_with_the_import_button(people, client, typed, imported):
     data = workbook(("姓名", "代表层级", "备注"), ("路远", "镇", "已辞去代表职务"))
-    table = store_table(congress=people.town, file_name="代表.xlsx", data=data, by=people.insider)
+    table = keep_upload(RosterImporter(people.insider), "代表.xlsx", data)
     client.force_login(people.insider.user)
-    url = reverse("preview_table", args=[table.pk])
-    form = (
-        client.get(url).content.decode().partition(reverse("answer_table", args=[table.pk]))[2].partition("</form>")[0]
-    )
-    fields = {"kind": "deputies", "shown": re.search(r'name="shown" value="(\w+)"', form)[1]}
-    client.post(reverse("confirm_table", args=[table.pk]), fields | {re.search(r"cell:\d+:ended_on", form)[0]: typed})
+    url = reverse("table_import", args=[table.pk])
+    form = client.get(url).text
+    fields = {"kind": "deputies", "confirm": re.search(r'name="confirm" value="(\w+)"', form)[1]}
+    client.post(reverse("table_import", args=[table.pk]), fields | {re.search(r"cell:\d+:ended_on", form)[0]: typed})
     ends = [str(mandate.ended_on) for mandate in Mandate.objects.filter(deputy__name="路远")]
     assert ends == ([typed] if imported else [])
     assert imported or typed in client.get(url).content.decode()

@@ -71,7 +71,10 @@ def test_ethnic_group_and_education_go_from_a_roster_to_the_composition(people):
         ("姓名", "民族", "学历", "代表层级"), ("甄小禾", "汉", "大专", "镇"), ("贾小苗", "汉族", "本科", "镇")
     )
     preview = clerk.post(reverse("import_roster"), {"table": SimpleUploadedFile("名册.xlsx", table)}, follow=True)
-    clerk.post(reverse("confirm_table", args=[preview.context["table"].pk]), dict(re.findall(HIDDEN, preview.text)))
+    clerk.post(
+        reverse("table_import", args=[preview.context["table"].pk]),
+        dict(re.findall(HIDDEN, preview.text)) | {"confirm": preview.context["preview"].digest},
+    )
     figures = counted(all_parts(people.town, timezone.localdate().year))
     assert figures["民族"]["汉族"][0] == 2
     assert (figures["文化程度"]["大专"][0], figures["文化程度"]["本科"][0]) == (1, 1)

@@ -32,12 +32,13 @@ class Desk:
         return self.client.get(self.address).content.decode()
 
     def answers(self, **posted: str) -> "Desk":
-        self.client.post(f"{self.address}answer/", {key.replace("_", ":", 2): text for key, text in posted.items()})
+        self.client.post(self.address, {key.replace("_", ":", 2): text for key, text in posted.items()})
         return self
 
-    def confirms(self) -> int:
+    def confirms(self) -> bool:
+        """Return whether the table was saved."""
         shown = self.client.get(self.address).context["preview"].digest
-        return self.client.post(f"{self.address}confirm/", {"shown": shown}).status_code
+        return self.client.post(self.address, {"confirm": shown}).headers["Location"] != self.address
 
 
 @pytest.fixture
@@ -49,21 +50,21 @@ def client(people: People, signed_in: SignedIn) -> Client:
 def test_a_corrected_cell_takes_its_finding_away_and_is_saved_at_the_end(client: Client) -> None:
     desk = Desk(client, changed(PERSON, 性别="中", 出生年月="春天"))
     assert desk.page.count("无法识别") == 2
-    assert desk.confirms() == 422
+    assert not desk.confirms()
     desk.answers(cell_3_sex="女")
     assert desk.page.count("无法识别") == 1
     assert "夏天" in desk.answers(cell_3_birth_month="夏天").page
     desk.answers(cell_3_birth_month="1980年5月")
     assert "无法识别" not in desk.page
     assert not Deputy.objects.filter(name="新来人").exists()
-    assert desk.confirms() == 302
+    assert desk.confirms()
     assert Deputy.objects.filter(name="新来人", sex="female", birth_month="1980-05").exists()
 
 
 def test_a_correction_can_be_taken_back(client: Client) -> None:
     desk = Desk(client, PERSON).answers(cell_3_phone="13900000078")
     assert "13900000078" in desk.page
-    client.post(f"{desk.address}answer/", {"undo": "cell:3:phone"})
+    client.post(desk.address, {"undo": "cell:3:phone"})
     assert "13900000078" not in desk.page
 
 
@@ -91,7 +92,7 @@ def test_lines_that_contradict_each_other_are_settled_by_one_answer(
 ) -> None:
     desk = Desk(client, PERSON, changed(PERSON, 工作单位="县医院"))
     assert "同名的两人，都导入" in desk.page
-    assert desk.answers(answer=answer).confirms() == 302
+    assert desk.answers(answer=answer).confirms()
     known = Deputy.objects.filter(name="新来人").order_by("employer_title")
     assert sorted(known.values_list("employer_title", flat=True)) == sorted(units)
 
@@ -135,7 +136,7 @@ def test_a_roster_of_another_term_is_asked_about(client: Client, people: People,
     desk = Desk(client, PERSON, title=f"青禾镇第{people.deputy_mandate.term.number + ahead}届人大代表名册")
     assert ("导入1名" in desk.page, "先办理换届" in desk.page) == (ahead == 0, ahead == 1)
     if ahead:
-        client.post(f"{desk.address}confirm/", {"kind": "deputies"})
+        client.post(desk.address, {"confirm": client.get(desk.address).context["preview"].digest})
         assert not Deputy.objects.filter(name="新来人").exists()
         assert "导入1名" in desk.answers(answer="term=yes").page
     desk.confirms()
@@ -146,5 +147,5 @@ def test_whom_a_table_lists_is_asked_when_it_does_not_say(client: Client) -> Non
     file = SimpleUploadedFile("list.xlsx", workbook(("姓名", "电话"), ("新来人", "13900000077")))
     address = client.post("/tables/", {"table": file}).headers["Location"]
     assert "表中是哪些人？" in client.get(address).content.decode()
-    client.post(f"{address}answer/", {"kind": "voters"})
+    client.post(address, {"kind": "voters"})
     assert "新来人" in client.get(address).content.decode()

@@ -229,6 +229,8 @@ def test_those_due_arrive_in_their_order(people: People) -> None:
     assert counts(take(people, second)) == (0, 2, 0)
     members = StandingMember.objects.filter(congress=people.town)
     assert list(members.values_list("name", "votes", "order")) == [("覃永", False, 1), ("郝桂", True, 2)]
+    take(people, workbook(("应到人员名册",), header, (1, "覃永", "县委办", "出席"), (2, "郝桂", "主任", "出席")))
+    assert members.get(name="覃永").votes, "an empty cell leaves a guest a guest, and a word changes it"
 
 
 def test_only_the_office_takes_tables_over(people: People) -> None:
@@ -258,7 +260,7 @@ def test_a_column_that_was_matched_once_is_read_from_then_on(people: People, sig
         page, address = answer.content.decode(), answer.redirect_chain[-1][0]
         assert ("没有识别的列" in page) is (times == 0)
         if times == 0:
-            client.post(f"{address}answer/", {"column:从事工作": "category", "column:爱好": ""})
+            client.post(address, {"column:从事工作": "category", "column:爱好": ""})
     assert read_for(people.town, workbook(*rows)).deputies()[0].category == "农民"
 
 

@@ -111,7 +111,7 @@ def test_a_re_elected_name_that_the_former_term_lacks_can_be_corrected(elected):
     assert (name.key, name.suggested) == ("cell:2:name", ("贾独名",))
     assert "贾独明填为连任，但上一届名册中没有此人" in page.text
     answers = {"cell:2:name": "贾独明", "answer": "cell:2:name=贾独名"}
-    url = reverse("answer_table", args=[page.context["table"].pk])
+    url = reverse("table_import", args=[page.context["table"].pk])
     corrected = office.post(url, answers, follow=True).context["page"]
     assert (corrected.warnings, [line.what[0] for line in corrected.changed]) == ([level], ["连任"] * 2)
 

@@ -37,6 +37,7 @@ NAMES = ("唐小溪", "苏映荷", "温向阳", "阿依古丽·买买提")
 MARKS = ("出席", "出席", "请假", "缺席", "迟到")
 ANSWERS = ("以台账为准", "另一次活动", "未邀请", "主任会议或者主席团", "大会期间")
 NOT_REPLACING = {
+    "roster": "it is compared with the lists",
     "replies": "they are sent as they are saved",
     "paper_replies": "as replies",
     "tally": "it only fills in a form",

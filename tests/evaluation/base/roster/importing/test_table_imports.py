@@ -6,7 +6,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from evaluation.base.roster.models import TableImport
+from evaluation.base.roster.models import Deputy, TableImport
 from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, finalise_appraisal
 from evaluation.outcomes.appraisal.models import Rating, YearOutcome
 from evaluation.work.duty.models import DutyYear
@@ -87,7 +87,7 @@ def test_a_rosters_unknown_value_is_asked_once(people, signed_in):
     browser, text = signed_in(people.insider), "姓名,性别,党派\n柳承安,1,群众\n霍知远,1,群众"
     preview = upload(browser, reverse("import_roster"), "table", text)
     [question] = browser.get(preview).context["page"].value_questions
-    browser.post(f"{preview}answer/", {question.key: "男"})
+    browser.post(preview, {question.key: "男"})
     again = browser.get(upload(browser, reverse("import_roster"), "table", text)).context["preview"]
     assert [step.row.sex for step in again.steps] == ["male", "male"]
 
@@ -105,6 +105,19 @@ def test_a_preview_names_what_it_replaces_and_who_may_be_meant(people, signed_in
     confirm(browser, upload(browser, address, "table", "姓名,考勤\n唐小溪,迟到"))
     assert activity.attendances.get(presence="partly").spoke, "a list without 发言 says nothing about it"
     assert "预览已经没有了" in browser.get(preview).content.decode()
+
+
+def test_a_roster_is_undone_on_the_page_of_any_import_by_whoever_may_import_one(people, signed_in):
+    browser, administrator = signed_in(people.insider), signed_in(people.administrator)
+    preview = upload(browser, reverse("import_roster"), "table", "镇人大代表名册\n姓名,性别,党派\n柳承安,男,群众")
+    saved = browser.post(preview, {"confirm": browser.get(preview).context["preview"].digest}, follow=True)
+    assert preview in saved.text
+    listing = administrator.get(reverse("import_roster")).text
+    assert (preview in listing, "replace/" in listing) == (True, False)
+    assert Deputy.objects.filter(name="柳承安").exists()
+    assert undo(administrator).status_code == 302
+    assert not Deputy.objects.filter(name="柳承安").exists()
+    assert "已撤销" in browser.get(preview).text
 
 
 def test_a_roster_preview_without_a_list_says_what_to_do(people, signed_in):

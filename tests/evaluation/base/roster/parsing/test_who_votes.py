@@ -172,7 +172,7 @@ def upload(client: Client, *rows: Row) -> str:
 
 
 def confirm(client: Client, where: str) -> HttpResponse:
-    return client.post(f"{where}confirm/", {"shown": client.get(where).context["preview"].digest})  # type: ignore[return-value]
+    return client.post(where, {"confirm": client.get(where).context["preview"].digest})  # type: ignore[return-value]
 
 
 @pytest.mark.slow
@@ -182,12 +182,12 @@ def test_the_preview_asks_about_the_doubtful_and_one_click_answers(people: Peopl
     page = client.get(where).content.decode()
     assert "参加测评3人，列席1人" in page
     assert "二、特邀列席人员(2人)；参会身份：出席" in page or "参会身份：出席；二、特邀列席人员(2人)" in page
-    assert f"{where}confirm/" not in page
-    assert client.post(f"{where}confirm/", {"shown": "-"}).status_code == 409
+    assert 'name="confirm"' not in page
+    assert client.post(where, {"confirm": client.get(where).context["preview"].digest}).url == where
     assert not StandingMember.objects.exists()
-    client.post(f"{where}answer/", {"answer": "votes:9=no"})
+    client.post(where, {"answer": "votes:9=no"})
     assert "参加测评3人，列席2人" in client.get(where).content.decode()
-    client.post(f"{where}answer/", {"answer": "votes:8=yes"})
+    client.post(where, {"answer": "votes:8=yes"})
     assert "参加测评4人，列席1人" in client.get(where).content.decode()
     assert confirm(client, where).status_code == 302
     guests = StandingMember.objects.filter(votes=False)
@@ -209,8 +209,8 @@ def test_a_long_list_is_named_whole_on_a_light_page(people: People, signed_in: S
 def test_the_same_table_again_asks_nothing_and_keeps_what_people_set(people: People, signed_in: SignedIn) -> None:
     client = signed_in(people.insider)
     where = upload(client, *COUNTY)
-    client.post(f"{where}answer/", {"answer": "votes:9=no"})
-    client.post(f"{where}answer/", {"answer": "votes:5=no"})  # 覃永, against the table
+    client.post(where, {"answer": "votes:9=no"})
+    client.post(where, {"answer": "votes:5=no"})  # 覃永, against the table
     confirm(client, where)
     member = StandingMember.objects.get(name="郝桂")
     client.post(f"/lists/committee/{member.pk}/set/", {"votes": "no"})

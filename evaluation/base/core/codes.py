@@ -16,8 +16,12 @@ def public_code(length: int = 10) -> str:
     return "".join(secrets.choice(ALPHABET) for _ in range(length))
 
 
-def new_private_code() -> str:
-    return public_code(PRIVATE_CODE_LETTERS)
+def new_private_code(sending_key: str = "") -> str:
+    """Return a private code: always the same for one `SentOnceForm.sending_key`, and a random one without a key."""
+    if not sending_key:
+        return public_code(PRIVATE_CODE_LETTERS)
+    number, base = int.from_bytes(hashlib.sha256(sending_key.encode()).digest()), len(ALPHABET)
+    return "".join(ALPHABET[number // base**place % base] for place in range(PRIVATE_CODE_LETTERS))
 
 
 def private_code_digest(code: str) -> str:

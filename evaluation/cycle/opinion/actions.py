@@ -177,20 +177,24 @@ def post_opinion(
     by: Membership,
     is_problem: bool = False,
     nature: str = "",
+    sent_once: str = "",
 ) -> Posted:
     """Keep an opinion from the anonymous web form; `by` is the system's own membership.
 
     The row is the only record: an audit line would tell the time of day, and so, with a server's log, the person.
     It waits until it is released. What looks like spam or comes in a flood is flagged; nothing sincere is dropped.
-    `nature`: as for `add_opinion`. Raises NotCollected, CollectionClosed, EmptyText, TooLong.
+    `nature`: as for `add_opinion`. `sent_once`: the form's `sending_key`.
+    Raises NotCollected, CollectionClosed, EmptyText, TooLong.
     """
     if poster.closed_at is not None or poster.plan_id != assessment.plan_id:
         raise NotCollected
     lock_assessments(assessment)
+    if earlier := posted_before(sent_once):
+        return earlier
     check_open(assessment)
     today = timezone.localdate()
     why = looks_like_spam(text) or ("flood" if recent_posts(poster, today) >= FLOOD else "")
-    code = new_private_code()
+    code = new_private_code(sent_once)
     opinion = Opinion.objects.create(
         assessment=assessment,
         channel=Channel.WEB,
@@ -201,6 +205,15 @@ def post_opinion(
         code_digest=private_code_digest(code),
     )
     return Posted(opinion, code)
+
+
+def posted_before(sending_key: str) -> Posted | None:
+    """Return the opinion and the code that the same form gave when it was first sent."""
+    if not sending_key:
+        return None
+    code = new_private_code(sending_key)
+    parts = parts_of(code)
+    return Posted(parts[0], code) if parts else None
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField
 from documents.forms.limits import LongTextField, UploadField
+from documents.forms.sent_once import SentOnceForm
 from evaluation.base.core.forms.recording import DAY, NOTE, OWNER, SCANS, add_recording_fields
 from evaluation.base.core.free_text.submissions import LONGEST
 from evaluation.base.core.recording import (
@@ -109,7 +110,7 @@ class ListForm(forms.Form):
     )
 
 
-class PostForm(forms.Form):
+class PostForm(SentOnceForm):
     """The anonymous form: the opinion, and about whom if the poster stands for several."""
 
     assessment = forms.ModelChoiceField(

@@ -58,6 +58,13 @@ class EmptyText(Refusal):
     now = _("Describe it in one or two sentences.")
 
 
+class SlipReplaced(Refusal):
+    code = "station.slip_replaced"
+    what = _("The station already has this message.")
+    why = _("It has since issued a new receipt, and the first look-up code no longer works.")
+    now = _("Use the code on the new receipt, or ask the station for it.")
+
+
 class TooMany(Refusal):
     code = "station.too_many"
     status = 429

@@ -1,7 +1,6 @@
 """Forms for stations and concerns."""
 
 from datetime import date
-from secrets import token_hex
 from typing import Any
 
 from django import forms
@@ -10,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField, NumberField, TimeOfDayField
 from documents.forms.limits import LongTextField
+from documents.forms.sent_once import SentOnceForm
 from evaluation.base.cases.rule_forms import PeriodsForm
 from evaluation.base.core.forms.photos import PhotosField
 from evaluation.base.core.free_text.submissions import LONGEST
@@ -141,7 +141,7 @@ class RotaForm(_HoursForm):
         return self.cleaned_data["first"]
 
 
-class HearForm(forms.Form):
+class HearForm(SentOnceForm):
     """The concern form for both the desk and the public page. Users only have to fill in the text."""
 
     text = LongTextField(
@@ -171,7 +171,6 @@ class HearForm(forms.Form):
             "in 王代表, cannot."
         ),
     )
-    sent_once = forms.CharField(max_length=32, widget=forms.HiddenInput, initial=lambda: token_hex(16))
 
     def __init__(self, *args: Any, station: Station, to: str = "", **options: Any) -> None:
         super().__init__(*args, **options)

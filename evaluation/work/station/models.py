@@ -76,7 +76,7 @@ class Concern(Case):
     doubt = models.CharField(max_length=12, blank=True)
     # SHA-256 of the look-up code. The code itself is shown once and not stored.
     code_digest = models.CharField(max_length=64, db_index=True)
-    sent_once = models.CharField(max_length=32, null=True, unique=True)  # noqa: DJ001 - the form's idempotency key
+    sent_once = models.CharField(max_length=32, null=True, unique=True)  # noqa: DJ001 - digest of the first code
     sender = models.CharField(max_length=16, blank=True)  # daily hash of the IP address, to detect flooding
     text = models.TextField(_("Opinion text"))
 

@@ -11,6 +11,7 @@ from evaluation.base.cases.deadlines import Deadline, Period
 from evaluation.base.core.codes import private_code_digest
 from evaluation.base.core.lists.natural_order import Natural
 from evaluation.base.core.rule_books import BaseRuleBook
+from evaluation.base.core.texts import clean_text
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.public_names import public_name
 from evaluation.base.roster.seats.holding import seated
@@ -117,6 +118,12 @@ def staffed() -> Q:
 
 def today_at(station: Station) -> Reception | None:
     return coming(station).filter(activity__begins_at__date=timezone.localdate()).first()
+
+
+def is_last_step(concern: Concern, action: str, by: Membership, words: str) -> bool:
+    """Return whether the last thing that happened to the concern is this action with these words."""
+    last = concern.steps.order_by("pk").last()
+    return last is not None and (last.action, last.by_id, last.words) == (action, by.pk, clean_text(words, 500))
 
 
 def slip_of(typed: str) -> str:

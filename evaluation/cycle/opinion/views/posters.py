@@ -1,5 +1,7 @@
 """The poster with its QR codes, and the form that voters reach by it."""
 
+from collections.abc import Sequence
+
 from django.contrib.auth.decorators import login_not_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -119,6 +121,9 @@ def poster_picture(request: MemberRequest, code: str, kind: str) -> HttpResponse
 def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
     poster = open_poster(code)
     about = open_about(poster) if poster else []
+    form = PostForm(posted(request), about=about)
+    if form.is_bound and (earlier := actions.posted_before(form.sending_key)):  # also once the collection is closed
+        return _receipt(request, earlier, _posters_to_go_on(poster, about))
     if poster is None or not about:  # the words of somebody who was still writing are shown once more, to be copied
         return render(request, "opinion/poster_closed.html", {"text": request.POST.get("text", "")}, status=410)
     name_office(request, poster.plan.congress)
@@ -127,7 +132,7 @@ def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
     return answer_form(
         request,
         lambda **typed: actions.post_opinion(poster=poster, by=system_membership(poster.plan.congress), **typed),
-        PostForm(posted(request), about=about),
+        form,
         template="opinion/post_opinion.html",
         facts=lambda: {
             "poster": poster,
@@ -136,16 +141,26 @@ def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
             "reporting": with_public_report(poster).select_related("mandate__deputy"),
             "others": other_posters(poster),
         },
-        then=lambda sent: _receipt(request, poster, sent.private_code, is_joint=len(about) > 1),
+        then=lambda sent: _receipt(request, sent, _posters_to_go_on(poster, about)),
     )
 
 
-def _receipt(request: HttpRequest, poster: OpinionPoster, code: str, *, is_joint: bool) -> HttpResponse:
+def _posters_to_go_on(poster: OpinionPoster | None, about: list[Assessment]) -> Sequence[OpinionPoster]:
+    """Return the forms on which the voter can write about somebody else."""
+    if poster is None:
+        return []
+    return [poster] if len(about) > 1 else other_posters(poster)
+
+
+def _receipt(request: HttpRequest, sent: actions.Posted, others: Sequence[OpinionPoster]) -> HttpResponse:
     """The code travels in a form or behind the # of an address, so it reaches no log."""
+    code, plan = sent.private_code, sent.opinion.assessment.plan
+    name_office(request, plan.congress)
+    speak_of(plan.subjects)
     facts = {
         "private_code": _spaced(code),
         "square": qr(f"{printed_address(request, reverse('look_up'))}#{code}"),
-        "others": [poster] if is_joint else other_posters(poster),
+        "others": others,
     }
     return render(request, "opinion/posted.html", facts)
 

@@ -23,7 +23,7 @@ from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import Role
 from evaluation.work.station.concerns.sums import sum_up
 from evaluation.work.station.concerns.titles import title_of
-from evaluation.work.station.errors import EmptyText, TooMany
+from evaluation.work.station.errors import EmptyText, SlipReplaced, TooMany
 from evaluation.work.station.models import Concern, Station
 from evaluation.work.station.privacy import neutral_name, without_voters_numbers
 from evaluation.work.station.queries import RuleBook, deadline_of
@@ -76,17 +76,21 @@ def hear(
     sent_once: str = "",
     sender: str = "",
 ) -> Logged[Slip]:
-    """Record a concern in the voter's own words. `sent_once` is an idempotency key for the form.
+    """Record a concern in the voter's own words. `sent_once`: the form's `sending_key`.
 
     Suspected spam and flooding are flagged for review, so that genuine messages are not lost.
-    Raises EmptyText, TooMany, NoPhotograph.
+    Raises EmptyText, TooMany, NoPhotograph, SlipReplaced.
     """
     text = clean_text(text, LONGEST)
     if not text:
         raise EmptyText
-    if sent_once and (known := station.concerns.filter(sent_once=sent_once).first()):
+    code = new_private_code(sent_once and station.code + sent_once)
+    digest = private_code_digest(code)
+    if sent_once and (known := station.concerns.filter(sent_once=digest[:32]).first()):
+        if known.code_digest != digest:
+            raise SlipReplaced
         discard_recording(by)
-        return Logged(_slip(known), None)
+        return Logged(Slip(known, code), None)
     today = happened_on(by)
     sent = Concern.objects.exclude(sender="")  # SQLite uses a partial index only if the query repeats its condition
     before = sent.filter(sender=sender, clock_from=today).count() if sender else 0
@@ -94,7 +98,7 @@ def hear(
         raise TooMany
     station.heard += 1
     station.save(update_fields=["heard"])
-    concern = Concern(
+    concern = Concern.objects.create(
         congress=station.congress,
         station=station,
         number=station.heard,
@@ -105,30 +109,26 @@ def hear(
         addressed_to=to,
         phone=clean_text(phone, 40),
         sender=sender,
-        sent_once=sent_once or None,
+        code_digest=digest,
+        sent_once=digest[:32],
         doubt=looks_like_spam(text) or ("flood" if before >= LOOK_TWICE else ""),
     )
-    slip = _slip(concern)
     if entry_of(by):
         concern.made_on, concern.made_at = today, happened_at(by)
         concern.save(update_fields=["made_on", "made_at"])
     index_concern(concern)
     save_photos(concern, photos)
     sum_up(station.pk, concern.made_on.year)
-    return Logged(slip, {"channel": channel}, concern)
-
-
-def _slip(concern: Concern) -> Slip:
-    code = new_private_code()
-    concern.code_digest = private_code_digest(code)
-    concern.save()
-    return Slip(concern, code)
+    return Logged(Slip(concern, code), {"channel": channel}, concern)
 
 
 @action(NEW_SLIP)
 def new_slip(*, concern: Concern, by: Membership) -> Logged[Slip]:
     """Replace a lost receipt with a new look-up code, invalidating the old one."""
-    return Logged(_slip(concern))
+    code = new_private_code()
+    concern.code_digest = private_code_digest(code)
+    concern.save()
+    return Logged(Slip(concern, code))
 
 
 @action(ANSWER)

@@ -22,8 +22,9 @@ from evaluation.work.station.actions import concerns
 from evaluation.work.station.forms import HearForm, ReopenForm
 from evaluation.work.station.models import Station
 from evaluation.work.station.presenters import Rota, SlipPage, names_of
-from evaluation.work.station.queries import concern_of_slip, today_at
+from evaluation.work.station.queries import concern_of_slip, is_last_step, today_at
 from evaluation.work.station.states import Channel
+from evaluation.work.station.transitions import CONFIRM, REOPEN
 
 
 def _station(request: HttpRequest, code: str) -> Station:
@@ -92,7 +93,10 @@ def slip(request: HttpRequest, code: str) -> HttpResponse:
 
     def reply(words: str) -> None:
         by = system_membership(concern.congress)
-        if request.POST.get("solved") == "yes":
+        is_solved = request.POST.get("solved") == "yes"
+        if is_last_step(concern, CONFIRM.name if is_solved else REOPEN.name, by, words):  # the form was sent twice
+            return
+        if is_solved:
             concerns.confirm_solved(concern=concern, by=by, words=words)
         else:
             concerns.reopen(concern=concern, by=by, words=words)

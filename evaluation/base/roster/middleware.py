@@ -112,6 +112,8 @@ def _why(request: HttpRequest) -> dict[str, str]:
     words = {"next": request.get_full_path() if request.method == "GET" else _page_of_form(request)}
     if request.was_idle:  # type: ignore[attr-defined]
         words["idle"] = "1"
+    if request.POST.get(DRAFT):
+        words["unsaved"] = "1"
     return words
 
 

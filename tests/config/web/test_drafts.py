@@ -38,7 +38,7 @@ def test_only_a_save_is_confirmed(people, signed_in, more, is_confirmed):
 )
 def test_signing_in_leads_back_to_the_page_of_the_draft(db, client, draft, back):
     response = client.post("/form/", SENT | {"draft": draft}, headers={"Accept": "text/html"})
-    assert (response["Location"], list(response.cookies)) == (f"/sign-in/?next={back}", [])
+    assert (response["Location"], list(response.cookies)) == (f"/sign-in/?next={back}&unsaved=1", [])
 
 
 def test_each_account_has_its_key_once_its_sign_in_is_complete(people, signed_in, client):

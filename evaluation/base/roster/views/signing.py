@@ -28,6 +28,7 @@ from evaluation.base.roster.middleware import BY_LINK, CHOSEN, must_change_passw
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.queries.people import link_behind, memberships_of, usual_role
 from evaluation.base.roster.requests import MemberRequest, name_office, safe_path
+from evaluation.base.roster.views.return_page import forget_page, remember_page, remembered_page
 from evaluation.base.roster.views.set_up import sits_at_this_computer
 
 OFFICE = "office"  # cookie, for the sign-in page only: the congress of whoever signed in last on this device
@@ -45,7 +46,7 @@ class SignIn(LoginView):
     def get(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
         if not Congress.objects.exists():
             return redirect("set_up")
-        return super().get(request, *args, **kwargs)
+        return remember_page(request, super().get(request, *args, **kwargs))
 
     def get_form_kwargs(self) -> dict[str, Any]:
         """The button of a made-up account stands for its username and the public password."""
@@ -76,7 +77,7 @@ class SignIn(LoginView):
     def get_context_data(self, **facts: object) -> dict[str, object]:
         if office := Congress.objects.filter(pk=self.request.get_signed_cookie(OFFICE, None) or 0).first():
             name_office(self.request, office)
-        facts |= {"idle": self.request.GET.get("idle") == "1", "directory": settings.OIDC_RP_CLIENT_ID}
+        facts |= {"directory": settings.OIDC_RP_CLIENT_ID}
         facts["demo_accounts"] = self._demo_accounts()
         facts["directory_failure"] = self.request.GET.get("directory", "")
         facts["unknown_there"] = facts["directory_failure"] not in {"", "unreachable", "refused"}
@@ -144,5 +145,6 @@ def enter(request: HttpRequest) -> HttpResponse:
         login(request, link.user, backend=BACKEND)
         request.session.update({BY_LINK: link.pk, CHOSEN: mine.pk})
 
-    onward = HttpResponseRedirect(safe_path(request, request.GET.get("next", "/")))
-    return answer_form(request, sign_in, CodeForm(posted(request)), template="roster/enter.html", then=onward)
+    onward = forget_page(HttpResponseRedirect(remembered_page(request)))
+    page = answer_form(request, sign_in, CodeForm(posted(request)), template="roster/enter.html", then=onward)
+    return remember_page(request, page) if request.method == "GET" else page

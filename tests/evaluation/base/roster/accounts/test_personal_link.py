@@ -127,3 +127,19 @@ def test_cards_for_the_deputies_of_one_group(people: People, signed_in: SignedIn
     signed_in(people.insider).post("/cards/make/", {"role": Role.DEPUTY, "group": group.pk, "until": until})
     holders = {link.user for link in PersonalLink.objects.all()}
     assert (people.deputy.user in holders, people.other_deputy.user in holders) == (True, False)
+
+
+@pytest.mark.parametrize("asked_at", ["/sign-in/", "/enter/"])  # a laptop's phone access leads to the second
+def test_a_card_leads_back_once_to_the_page_on_which_the_sign_in_ended(
+    people: People, client: Client, asked_at: str
+) -> None:
+    _link, secret = card(people)
+    sent_to = client.post("/password/", {"draft": "abc123 /results/?year=2027"})["Location"]
+    assert "刚才的内容没有保存" in client.get(sent_to.replace("/sign-in/", asked_at)).text
+    client.get("/enter/")
+    assert [client.post("/enter/", {"code": secret})["Location"] for _ in range(2)] == ["/results/?year=2027", "/"]
+
+
+def test_a_card_leads_to_no_other_site(people: People, client: Client) -> None:
+    client.get("/sign-in/", {"next": "https://elsewhere.example/"})
+    assert client.post("/enter/", {"code": card(people)[1]})["Location"] == "/"

@@ -50,6 +50,11 @@ class Letter:
         return [Told(*stored) for stored in self.handover.told] if self.handover else self.told
 
 
+def key_of_letter(code: str, number: int) -> str:
+    """Return the key of a letter among the papers. `code` is that of the assessment."""
+    return f"feedback_letter-{code}" + (f"-{number}" if number > 1 else "")
+
+
 def letters_of(result: Result, entries: Sequence[Raised] | None = None) -> list[Letter]:
     """Return the letters that were handed over, then one for what they left out; before any, the first letter.
 

@@ -13,6 +13,7 @@ from tests.people import People
 TABLE = """
 # name            method insider leader o_lead deputy o_dep  collect teller presid admin  | strang s_dep superi | nobody
 result             GET    200     200     404    200    404    404    404    200    404    | 404    404    404    | in
+own_letter         GET    404     404     404    200    404    404    404    404    404    | 404    404    404    | in
 feed_back          POST   409     409     404    403    404    404    404    403    404    | 404    404    404    | in
 telling_sheet      GET    200     200     200    404    404    404    404    404    404    | 404    404    404    | in
 telling_sheet      POST   422     422     422    404    404    404    404    404    404    | 404    404    404    | in
@@ -71,6 +72,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         notified_at=timezone.now(),
         **FIGURES,
     )
+    result.handovers.create(day=timezone.localdate())
     GradeCount.objects.create(result=result, order=1, grade="优秀", count=29)
     one, all_ = {"code": assessment.code}, {"code": meeting.code}
     named = dict.fromkeys(
@@ -88,6 +90,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         ),
         one,
     )
+    named["own_letter"] = one | {"number": 1}
     entered = {"day": timezone.localdate(), "by": people.insider}
     talk = result.talks.create(talked_by="何清", summary="已约谈", **entered)
     named |= dict.fromkeys(("correct_talk", "delete_talk"), one | {"number": talk.pk})

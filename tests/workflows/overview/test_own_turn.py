@@ -33,6 +33,6 @@ def test_only_released_opinions_are_announced(people, signed_in):
         post_opinion(poster=poster, assessment=about, text=text, by=system_membership(people.town)).opinion
         for text in ("路灯坏了", "电话打不通")
     )
-    assert "看看大家怎么说" not in browser.get("/").text
+    assert "查看会前征求的意见" not in browser.get("/").text
     released(first)
-    assert f'href="{reverse("my_opinions")}">看看大家怎么说（1条）' in browser.get("/").text
+    assert f'href="{reverse("my_opinions")}">查看会前征求的意见（1条）' in browser.get("/").text

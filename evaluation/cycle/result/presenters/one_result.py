@@ -27,13 +27,14 @@ from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.result.follow_up.presenters import FollowUp, follow_up_of
 from evaluation.cycle.result.grading.poor_results import is_poor_result, missed_pass_mark
-from evaluation.cycle.result.letters import letters_of
+from evaluation.cycle.result.letters import key_of_letter, letters_of
 from evaluation.cycle.result.models import TO_BE_READ, Handover, Objection, RemarkState, Result, VoterRemark
 from evaluation.cycle.result.presenters.result import Row, base_of, chart_of, named_standings, rule_of, totals_of
 from evaluation.cycle.result.presenters.tally import TallyNote, note_for
 from evaluation.cycle.result.queries import (
     has_letter,
     last_day_to_object,
+    own_told,
     remarks_visible_to,
     results,
     with_readable_words,
@@ -192,14 +193,24 @@ class ResultPage:
         code = self.result.assessment.code
         answered = range(1, sum(bool(objection.answered_at) for objection in self.objections) + 1)
         answers = [f"objection_answer-{code}" + (f"-{number}" if number > 1 else "") for number in answered]
-        feedback = _("Download feedback letter"), f"feedback_letter-{code}"
+        feedback = _("Download feedback letter"), key_of_letter(code, 1)
         later = letters_of(self.result)[1:] if self.handovers else []
-        further = [f"feedback_letter-{code}-{letter.number}" for letter in later]
+        further = [key_of_letter(code, letter.number) for letter in later]
         return [
             feedback,
             *((_("Download further letter"), key) for key in further),
             *((_("Download answer to the objection"), key) for key in answers),
         ]
+
+    @property
+    def own_letters(self) -> list[tuple[str, int]]:
+        """For the deputy: the link text and number of each letter that was handed over."""
+        is_given = self.own and self.handovers and own_told(self.member).filter(pk=self.result.pk).exists()
+        if not (is_given and has_step(self.result.assessment.plan, Stage.FEEDBACK)):
+            return []
+        numbers = range(1, len(self.handovers) + 1)
+        first, further = _("Download feedback letter"), _("Download further letter")
+        return [(first if number == 1 else further, number) for number in numbers]
 
     @cached_property
     def handovers(self) -> list[Handover]:

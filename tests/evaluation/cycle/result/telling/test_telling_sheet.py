@@ -144,3 +144,15 @@ def test_sealing_does_not_miss_a_letter_that_was_handed_over(plan, people, signe
     Result.objects.update(state="announced")
     Result.objects.last().handovers.all().delete()
     assert without_letter(plan) == [Result.objects.last().assessment]
+
+
+def test_a_deputy_opens_the_kept_copy_of_the_own_letter_once_it_is_handed_over(plan, people, signed_in):
+    clerk, deputy, code = signed_in(people.insider), signed_in(people.deputy), plan.assessments.get(order=1).code
+    letter, further = (reverse("own_letter", args=[code, number]) for number in (1, 2))
+    assert deputy.get(letter).status_code == 404
+    sheet(clerk, plan).enter(cell(plan, 1, "text"), "请多走访选民。").press()
+    assert f'href="{letter}"' in deputy.get(reverse("result", args=[code])).text
+    own = deputy.get(letter).getvalue()
+    assert "请多走访选民" in "".join(lines_of(own))
+    assert own == clerk.get(reverse("paper", args=[plan.code, f"feedback_letter-{code}"])).getvalue()
+    assert (deputy.get(further).status_code, signed_in(people.other_deputy).get(letter).status_code) == (404, 404)

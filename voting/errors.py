@@ -224,8 +224,8 @@ class NoSuchVote(Refusal):
 
 class SpentSlip(Refusal):
     code = "voting.spent_slip"
-    what = _("Your ballot has already been counted.")
-    why = _("This slip has already been used. Each slip works only once.")
+    what = _("These marks were not counted.")
+    why = _("This slip has already been used, and only the first ballot cast with it counts.")
     now = _(
         "If you have just submitted it yourself, nothing is wrong. If not, raise your hand now and tell a scrutineer."
         " This will be recorded before the box is opened, and the meeting will decide whether to vote again."

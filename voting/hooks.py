@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry
+from documents.vocabulary import DEPUTY
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -33,6 +34,9 @@ COUNT_VOIDED: Registry[Callable[[HttpRequest, Poll], str]] = Registry(default=la
 
 # Whether a tie is open in a meeting that goes on. The app that says so deletes the PINs when that meeting ends.
 AWAITS_RUN_OFF: Registry[Callable[[Poll], bool]] = Registry(default=lambda _poll: False)
+
+# The words (`documents.vocabulary`) for the pages of the vote with this code.
+VOCABULARY: Registry[Callable[[str], str]] = Registry(default=lambda _code: DEPUTY)
 
 # Whether phones reach this computer by https.
 USES_HTTPS: Registry[Callable[[], bool]] = Registry(default=lambda: False)

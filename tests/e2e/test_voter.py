@@ -182,7 +182,7 @@ def test_a_mistyped_code_is_kept_and_corrected(phone: Opens, room: Hall, *, scri
         voter.presses("核对并投票")
     wrong = grouped(("A" if room.slips[0][0] != "A" else "B") + room.slips[0][1:])
     voter.writes("投票码（16位）", wrong).presses("投出测评票")
-    voter.page.get_by_text("测评票未计入").first.wait_for()
+    voter.page.get_by_text("这张票未计入").first.wait_for()
     assert voter.page.get_by_label("投票码（16位）").input_value() == wrong
     voter.writes("投票码（16位）", room.slips[0]).presses("投出测评票")
     is_counted(voter)
@@ -235,7 +235,7 @@ def test_a_used_slip_shows_that_it_was_used(phone: Opens, room: Hall, *, scripte
         voter.presses("投出测评票")
     else:
         scans(voter, room, "").presses("其余弃权").writes("投票码（16位）", room.slips[0]).presses("投出测评票")
-    voter.page.get_by_text("您的测评票已经计入").first.wait_for()
+    voter.page.get_by_text("这次填写的内容未计入").first.wait_for()
     voter.sees("如果不是您本人投的，请马上举手")
     assert Envelope.objects.count() == 1
 
@@ -269,6 +269,23 @@ def test_a_tellers_tablet_forgets_each_voter(phone: Opens, room: Hall) -> None:
         tablet.presses("完成，清除后交给下一位").sees("下一位未评：代表1").sees_not(tracker)
         assert tablet.page.evaluate("sessionStorage.length + localStorage.length") == 0
     assert Envelope.objects.count() == 2
+
+
+@pytest.mark.parametrize("has_cast", [True, False])
+def test_a_lent_phone_shows_the_next_voter_nothing_of_the_last(phone: Opens, room: Hall, *, has_cast: bool) -> None:
+    voter = scans(phone(), room, room.slips[0], f"{CHINESE}&look=standard")  # the very address to which /v/ leads
+    chooses_each(voter, "满意", "满意", "不满意")
+    if has_cast:
+        is_counted(voter.presses("投出测评票"))
+        trackers = voter.page.locator("#trackers code").all_text_contents()
+        voter.page.reload()
+        assert is_counted(voter).page.locator("#trackers code").all_text_contents() == trackers
+    voter.opens(f"/v/{CHINESE}").sees_not("测评票已投入票箱")
+    assert voter.page.locator("input:checked, #trackers code").count() == 0
+    assert room.slips[0] not in voter.page.evaluate("JSON.stringify(sessionStorage)")
+    chooses_each(voter, "满意", "满意", "满意")
+    is_counted(voter.writes("投票码（16位）", room.slips[1]).presses("投出测评票"))
+    assert Envelope.objects.count() == 1 + has_cast
 
 
 def test_a_trial_is_marked_on_every_page(phone: Opens, live_server: object) -> None:

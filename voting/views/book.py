@@ -16,6 +16,7 @@ from voting.presenters.booth import DisplayOptions, get_poll
 from voting.queries import results
 from voting.states import SIGNED, State
 from voting.views.responses import private_response, render_page
+from voting.views.speaking import speaking_to_voter
 
 MAX_LISTED = 1_000  # rows on the page; a longer book is only a file
 
@@ -24,7 +25,7 @@ MAX_LISTED = 1_000  # rows on the page; a longer book is only a file
 def ballot_book(request: HttpRequest, code: str) -> HttpResponse:
     """Grades after the announcement; before that only which trackers were counted."""
     display = DisplayOptions.of(request)
-    with translation.override(display.language):
+    with speaking_to_voter(display, code):
         try:
             poll = get_poll(code)
         except NoSuchVote as refusal:

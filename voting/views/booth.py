@@ -40,6 +40,7 @@ from voting.presenters.filled import posted_marks, review_rows, with_mistakes
 from voting.states import SlipStatus, State
 from voting.views import rate_limit
 from voting.views.responses import PRIVATE_HEADERS, private_response, render_page, render_text
+from voting.views.speaking import speaking_to_voter
 from voting.workers import end_with
 
 if TYPE_CHECKING:
@@ -64,7 +65,7 @@ def vote(request: HttpRequest, code: str) -> HttpResponse:
     key = (code, phase_of(state), frozen, box_key, display)
     if key in _cached_pages:
         return private_response(_cached_pages[key])
-    with translation.override(display.language):
+    with speaking_to_voter(display, code):
         try:
             ballot = as_displayed(checked_ballot_page(get_poll(code)), display)
         except VoteAltered as refusal:
@@ -116,7 +117,7 @@ def review(request: HttpRequest, code: str) -> HttpResponse:
     display = DisplayOptions.of(request)
     if request.method != "POST":
         return _redirect_to_vote(code, display)
-    with translation.override(display.language):
+    with speaking_to_voter(display, code):
         try:
             ballot = as_displayed(ballot_page(get_poll(code)), display)
         except NoSuchVote as refusal:
@@ -146,7 +147,7 @@ def cast(request: HttpRequest, code: str) -> HttpResponse:
     if request.content_type == "application/json":
         return _cast_by_script(request, code)
     display = DisplayOptions.of(request)
-    with translation.override(display.language):
+    with speaking_to_voter(display, code):
         return _cast_by_form(request, code, display)
 
 

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from django.http import Http404
 
-from voting.hooks import STAFF_ACCESS
+from documents.speaking import speak_of
+from voting.hooks import STAFF_ACCESS, VOCABULARY
 from voting.models import Poll
 
 if TYPE_CHECKING:
@@ -40,6 +41,7 @@ def get_access(request: HttpRequest, code: str) -> tuple[Poll, StaffAccess]:
     access = STAFF_ACCESS.answer(request, poll) if poll else None
     if poll is None or access is None:
         raise Http404
+    speak_of(VOCABULARY.answer(code))
     return poll, access
 
 

@@ -19,6 +19,7 @@ from documents.downloads import WORD, download
 from documents.finals import media_type
 from documents.forms.answering import answer_form, posted
 from documents.preview import preview_of
+from documents.vocabulary import reword
 from voting.actions.begin_trial import begin_trial as begin
 from voting.actions.begin_trial import end_trial as end
 from voting.actions.end_casting import destroy_surplus as destroy
@@ -30,7 +31,7 @@ from voting.actions.print_slips import print_more_slips as make_more
 from voting.actions.print_slips import print_slips as make
 from voting.actions.print_slips import void_batch as void
 from voting.forms import PrintForm, SurplusForm
-from voting.hooks import FINAL_BALLOT, PAPER_BALLOT
+from voting.hooks import FINAL_BALLOT, PAPER_BALLOT, VOCABULARY
 from voting.line_words import count_headings, line_titles
 from voting.presenters.slips import address_errors, entitled_groups, qr, slip_wording
 from voting.queries.figures import new_pins, printings, turnout
@@ -140,7 +141,7 @@ def _ballot_file(poll: Poll) -> HttpResponse:
         name, data = final
         return download(data, name, media_type(name))
     if word := PAPER_BALLOT.answer(poll):
-        return download(word, "民主测评票.docx", WORD)
+        return download(word, reword("民主测评票.docx", VOCABULARY.answer(poll.code)), WORD)
     raise Http404
 
 

@@ -4,7 +4,7 @@ from django.db.models.signals import post_migrate
 from evaluation.base.core.installation.door import uses_https
 from evaluation.base.core.signals import event_logged
 from evaluation.base.roster.signals import seats_settled
-from voting.hooks import AWAITS_RUN_OFF, IS_RATED, STAFF_ACCESS, USES_HTTPS
+from voting.hooks import AWAITS_RUN_OFF, IS_RATED, STAFF_ACCESS, USES_HTTPS, VOCABULARY
 
 
 class MeetingConfig(AppConfig):
@@ -14,12 +14,18 @@ class MeetingConfig(AppConfig):
     def ready(self) -> None:
         from evaluation.cycle.meeting.hall_door import close_with_meetings  # noqa: PLC0415
         from evaluation.cycle.meeting.receivers import earlier_stages, events  # noqa: PLC0415
-        from evaluation.cycle.meeting.receivers.staff_access import awaits_run_off, is_rated, staff_access  # noqa: PLC0415
+        from evaluation.cycle.meeting.receivers.staff_access import (  # noqa: PLC0415
+            awaits_run_off,
+            is_rated,
+            staff_access,
+            vocabulary_at,
+        )
 
         earlier_stages.add_conditions()
         STAFF_ACCESS.register(staff_access)
         IS_RATED.register(is_rated)
         AWAITS_RUN_OFF.register(awaits_run_off)
+        VOCABULARY.register(vocabulary_at)
         USES_HTTPS.register(uses_https)
         event_logged.connect(close_with_meetings)
         event_logged.connect(events.on_event)

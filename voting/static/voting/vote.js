@@ -61,16 +61,16 @@
     return later < 0 ? open.indexOf(true) : later;
   };
 
+  // Only a reload, a change of display or the same slip resumes a ballot.
   function begin() {
-    try {
-      state = Object.assign(state, JSON.parse((store && store.getItem(key)) || "{}"));
-    } catch (broken) { /* begin anew */ }
     const scanned = plain(decodeURIComponent(location.hash.slice(1)));
-    if (scanned.length === SECRET) {
-      if (state.secret && state.secret !== scanned) state = fresh();
-      state.secret = scanned;
-      history.replaceState(null, "", location.pathname + location.search); // neither history nor a shared link keeps it
-    }
+    const isSlip = scanned.length === SECRET;
+    try {
+      const kept = JSON.parse(store.getItem(key));
+      if (kept && (isSlip ? scanned === kept.secret : history.state || scanned === "SAME")) state = kept;
+    } catch (broken) { /* begin anew */ }
+    if (isSlip) state.secret = scanned;
+    history.replaceState("seen", "", location.pathname + location.search); // drops the secret
     marks.restore(state.marks);
     for (const input of form.querySelectorAll("[disabled] input")) input[input.type === "number" ? "value" : "checked"] = "";
     state.remarks.forEach((text, index) => {
@@ -223,7 +223,7 @@
   function finished(parts) {
     state.counted = true; // whatever fails below
     const trackers = parts.map((part, index) => whole(state.trackers[index], part));
-    state = Object.assign(fresh(), { secret: state.secret, trackers, counted: true }); // another slip begins anew
+    state = Object.assign(fresh(), { secret: state.secret, trackers, counted: true });
     remember();
     done();
   }
@@ -286,7 +286,7 @@
   for (const link of document.querySelectorAll("[data-option]")) {
     link.addEventListener("click", guarded(() => {
       gather();
-      if (!store && state.secret) link.href += `#${state.secret}`; // a tablet keeps nothing but what is on screen
+      link.hash = store ? "SAME" : state.secret; // a tablet keeps nothing but what is on screen
     }));
   }
   window.addEventListener("hashchange", () => location.reload()); // another slip, maybe after the trial: for another key

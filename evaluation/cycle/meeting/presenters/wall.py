@@ -23,6 +23,7 @@ from evaluation.cycle.meeting.queries import (
     attendance_of,
     cast_and_issued,
     done_steps,
+    is_absent,
     poll_of,
     rules_of,
     steps_for,
@@ -146,6 +147,8 @@ def _speech(meeting: Meeting, step: Step) -> Scene:
     doing = _("Questions and comments") if asking else (_("Next to report") if waits else _("Reporting now"))
     if item.written and not asking:
         doing = item.assessment.get_delivery_display()
+    elif waits and not meeting.practice and is_absent(item):
+        doing = _("Not here yet")
     speaker = Speaker(
         name=item.subject.name,
         title=item.subject.post_beside_name,

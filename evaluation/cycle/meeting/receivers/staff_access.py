@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from documents.vocabulary import DEPUTY
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.actions.roll import organiser
@@ -18,6 +19,7 @@ from evaluation.cycle.meeting.queries import namesakes_open, visible_to
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.meeting.transitions import CALL_VOTE, DO_STEP, being_evaluated, helper, is_evaluated
 from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.relations import oneself
 from evaluation.cycle.plan.states import IN_FORCE, PlanState
 from voting.access import StaffAccess
@@ -68,6 +70,12 @@ def is_rated(poll: Poll, ref: str) -> bool:
         by = Membership.objects.select_related("user").get(pk=number)
         return Assessment.objects.filter(oneself(by), code__in=poll.questions.values("ref")).exists()
     return kind == "attendee" and Attendee.objects.filter(on_agenda(), pk=number).exists()
+
+
+def vocabulary_at(poll_code: str) -> str:
+    """Return the words of the plan whose meeting holds this vote."""
+    meeting = Meeting.objects.filter(poll_code=poll_code).select_related("plan").first()
+    return vocabulary_of(meeting.plan) if meeting else DEPUTY
 
 
 def awaits_run_off(poll: Poll) -> bool:

@@ -156,6 +156,24 @@ def skipped(client, here):
     return page_text(client, "vote", here.poll.code).count("hidden disabled")
 
 
+def test_the_wall_does_not_call_a_deputy_who_is_absent(printed, client):
+    here = printed().begin()
+
+    def doing():
+        return client.get(reverse("wall", args=[here.meeting.code])).context["scene"].words
+
+    assert doing() == "即将述职"
+    here.meeting.attendees.filter(name=NAMES[0]).update(presence="leave")
+    assert doing() == "尚未到会"
+
+
+def test_phones_and_the_page_of_slips_call_the_ballot_of_a_decision_as_the_chair_does(printed, client):
+    here = printed(subjects="matter", ballot_kind="choose", seats=1, evaluators="committee")
+    for route in ("vote", "print_slips"):
+        words = page_text(client, route, here.poll.code, lang="zh-hans")
+        assert ("表决票" in words, "测评票" in words) == (True, False), route
+
+
 def test_phones_skip_a_deputy_who_was_dropped(printed, client, people):
     here = printed()
     pack(client, here.meeting)

@@ -2,6 +2,7 @@
 
 The tables stay: during an upgrade the last release still runs beside the new schema. They are emptied, because they
 hold telephone numbers, and they lose their foreign keys, so that they never keep an office or an account from going.
+A new installation never has them.
 """
 
 from django.conf import settings
@@ -26,9 +27,9 @@ class Migration(migrations.Migration):
         loosened("uploadedtable", "by", settings.AUTH_USER_MODEL),
         loosened("rosterimport", "congress", "roster.congress"),
         loosened("rosterimport", "by", "roster.membership"),
-        migrations.RunPython(empty_tables, migrations.RunPython.noop),
         migrations.SeparateDatabaseAndState(
-            state_operations=[migrations.DeleteModel("UploadedTable"), migrations.DeleteModel("RosterImport")]
+            database_operations=[migrations.RunPython(empty_tables, migrations.RunPython.noop)],
+            state_operations=[migrations.DeleteModel("UploadedTable"), migrations.DeleteModel("RosterImport")],
         ),
         migrations.CreateModel(
             name="RosterImport",

@@ -16,6 +16,7 @@ from django.utils.translation import gettext_lazy as _
 
 from config.ui.folds import unfold_errors
 from config.web.drafts import confirm_draft
+from documents.busy import DatabaseBusy, is_busy
 from documents.disk import DiskFull, is_disk_full
 from documents.errors import Refusal
 from evaluation.base.roster.requests import DRAFT, page_before
@@ -115,6 +116,8 @@ class Refusals:
         if isinstance(exception, FileNotFoundError):
             logger.error("a file is missing", exc_info=exception)
             return refused(request, FileLost())
+        if is_busy(exception):
+            return refused(request, DatabaseBusy())
         if is_disk_full(exception):
             logger.error("the disk is full: %s", exception)
             return refused(request, DiskFull())

@@ -18,6 +18,7 @@ from config.ui import finding, guides, samples, sizes
 from config.ui import office as offices
 from config.web import uploads
 from config.web.middleware import refused, typed_texts
+from documents.busy import DatabaseBusy, is_busy
 from documents.disk import DiskFull, is_disk_full
 from evaluation.base.core.tables import looked_for
 from evaluation.base.roster.models import User
@@ -57,6 +58,8 @@ def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
 def server_error(request: HttpRequest) -> HttpResponse:
     # a database that is away comes back: browsers, proxies and robots may ask again
     error = sys.exc_info()[1]
+    if error and is_busy(error):  # in a middleware, such as that which stores the session
+        return refused(request, DatabaseBusy())
     away = isinstance(error, InterfaceError | OperationalError)
     refusal = DiskFull() if isinstance(error, Exception) and is_disk_full(error) else None
     # without the request: no context processor may fail a second time

@@ -16,12 +16,14 @@ from urllib.parse import unquote
 
 from django import forms
 from django.core import signing
+from django.db import OperationalError
 from django.http import HttpResponse, QueryDict
 from django.utils.datastructures import MultiValueDict
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 
+from documents.busy import DatabaseBusy, is_busy
 from documents.errors import Refusal
 from documents.forms.locking import SaveLock
 from documents.forms.merging import Control, Shown, controls_of, merge, parts_of, shown_by
@@ -77,6 +79,7 @@ class _Sent:
     lock: SaveLock = field(default_factory=SaveLock)
     page: _Page | None = None
     conflicts: dict[str, str] = field(default_factory=dict)
+    missed_its_turn: bool = False  # the lock could not be had, so the form comes back as it was typed
 
 
 class _Reopened(Exception):  # noqa: N818 - no fault: the view has come as far as is needed
@@ -155,9 +158,11 @@ def unlock(request: HttpRequest) -> None:
         sent.lock.release()
 
 
-def conflict_in(request: HttpRequest) -> EditConflict | None:
+def conflict_in(request: HttpRequest) -> EditConflict | DatabaseBusy | None:
     """Both values of what two people changed. The caller shows them, and from then on the form may overwrite."""
     sent = _sent(request)
+    if sent and sent.missed_its_turn:
+        return DatabaseBusy()
     if sent is None or not sent.conflicts:
         return None
     lines, sent.conflicts = dict.fromkeys(filter(None, sent.conflicts.values())), {}
@@ -168,7 +173,7 @@ def conflict_in(request: HttpRequest) -> EditConflict | None:
 
 @contextmanager
 def saving(request: HttpRequest) -> Iterator[None]:
-    """Run the action of a form under the lock of its comparison. Raises EditConflict or PageGone."""
+    """Run the action of a form under the lock of its comparison. Raises EditConflict, PageGone or DatabaseBusy."""
     sent = _sent(request)
     try:
         if conflict := conflict_in(request):
@@ -178,6 +183,10 @@ def saving(request: HttpRequest) -> Iterator[None]:
                 yield
                 raise PageGone
         yield
+    except OperationalError as error:
+        if is_busy(error):
+            raise DatabaseBusy from error
+        raise
     finally:
         unlock(request)
 
@@ -206,8 +215,8 @@ class MergeStalePages:
         if not (page := _Page.of(request.POST)):  # such as one signed with a former key: the form comes back without
             request.POST, sent.conflicts = cast("Any", request.POST.copy()), {"": ""}
             return None
-        sent.lock.acquire(request, page.shown)
-        if (current := self._reopen(request, page)) is None:
+        sent.missed_its_turn = not sent.lock.acquire(request, page.shown)
+        if sent.missed_its_turn or (current := self._reopen(request, page)) is None:
             return None
         merged = merge(page.shown, request.POST, current)
         sent.page, sent.conflicts = page._replace(shown=shown_by(current)), merged.conflicts

@@ -25,7 +25,7 @@ from evaluation.cycle.meeting.actions.vote import AgreedOfficer
 from evaluation.cycle.meeting.actions.vote_steps import OfficerPin
 from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, Remark
-from evaluation.cycle.opinion.actions import OpinionRow, Placing, make_poster, post_opinion
+from evaluation.cycle.opinion.actions import Heard, OpinionRow, Placing, make_poster, post_opinion
 from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState
@@ -211,6 +211,7 @@ def given(people: People) -> dict[str, Any]:
         "passed_on": [],
         "problems": [],
         "placings": [],
+        "heard": [Heard("visit", timezone.localdate(), "路灯不亮")],
         "is_done": True,
         "officer": 1,
         "texts": {},

@@ -344,6 +344,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         notices.add_group_chat: {
             "address": "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=693a91f6-7000-4bc4-97a0-0ec2aaaa5aaa"
         },
+        opinion.add_opinions: {"heard": [opinion.Heard("visit", timezone.localdate(), "路灯不亮")]},
         opinion.arrange_opinions: {"placings": [opinion.Placing([], Nature.PROBLEM, "路灯")]},
         opinion.correct_opinion: {"text": "路灯不亮"},
         reword_raised: {"origin": _something_raised},

@@ -116,19 +116,46 @@ def add_opinion(
     Raises NotCollected, CollectionClosed, ChannelNotInPlan, EmptyText, TooLong.
     """
     check_collected(assessment)
-    check_channel(assessment, channel)
-    opinion = Opinion.objects.create(
-        assessment=assessment,
-        channel=channel,
-        heard_on=heard_on,
-        text=checks.clean_text(text),
-        tags=[tag.strip() for tag in tags if tag.strip()],
-        **({"is_problem": is_problem} | fields_of(nature)),
-        place=place.strip(),
-        **_first_state(text),
-        collector_id=(owner_of(by) or THE_OFFICE).member_id or by.pk,
-    )
+    opinion = _new_opinion(assessment, Heard(channel, heard_on, text, place, nature), by)
+    opinion.tags = [tag.strip() for tag in tags if tag.strip()]
+    opinion.is_problem = fields_of(nature).get("is_problem", is_problem)
+    opinion.save()
     return Logged(opinion, {"channel": channel}, opinion)
+
+
+@dataclass(frozen=True, slots=True)
+class Heard:
+    """One of the opinions that `add_opinions` writes down. The fields are the arguments of `add_opinion`."""
+
+    channel: str
+    heard_on: date
+    text: str
+    place: str = ""
+    nature: str = ""
+
+
+@action(ADD)
+def add_opinions(*, assessment: Assessment, heard: Sequence[Heard], by: Membership) -> Logged[list[Opinion]]:
+    """Do `add_opinion` for many about one deputy, with its refusals and its line in the log for each."""
+    check_collected(assessment)
+    made = Opinion.objects.bulk_create([_new_opinion(assessment, one, by) for one in heard])
+    for channel in dict.fromkeys(opinion.channel for opinion in made):
+        log_events(by, ADD.name, [opinion for opinion in made if opinion.channel == channel], channel=channel)
+    return Logged(made, facts=None)
+
+
+def _new_opinion(assessment: Assessment, heard: Heard, by: Membership) -> Opinion:
+    check_channel(assessment, heard.channel)
+    return Opinion(
+        assessment=assessment,
+        channel=heard.channel,
+        heard_on=heard.heard_on,
+        text=checks.clean_text(heard.text),
+        place=heard.place.strip(),
+        collector_id=(owner_of(by) or THE_OFFICE).member_id or by.pk,
+        **fields_of(heard.nature),
+        **_first_state(heard.text),
+    )
 
 
 @action(MAKE_POSTER)

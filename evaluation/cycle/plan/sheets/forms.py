@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import contextmanager
 from copy import deepcopy
 from datetime import date
 from functools import cached_property
@@ -25,7 +26,7 @@ from documents.forms.limits import limit_other_fields
 from documents.forms.paging import MOST_CELLS, MOST_MEGABYTES
 from documents.forms.seen import decides_on
 from documents.rollback import atomic_with_files
-from evaluation.base.core.audit import in_one_go
+from evaluation.base.core.audit import in_one_go, told_together
 from evaluation.base.core.recording import event_day_error, recording
 from evaluation.base.core.wording import join_words
 from evaluation.cycle.plan.actions.common import lock_assessments
@@ -36,7 +37,7 @@ from evaluation.cycle.plan.sheets.cells import DeadlineCell, KnownCell
 from evaluation.cycle.plan.sheets.table import table_of
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Iterable, Iterator, Mapping, Sequence
 
     from evaluation.base.roster.models import Membership
     from evaluation.base.roster.requests import MemberRequest
@@ -150,6 +151,8 @@ class Sheet(forms.Form):
     blank_rows = 0
     folded: tuple[str, ...] = ()
     """The columns that most rows leave empty. They open from the row's own button."""
+    repeated_actions: ClassVar[tuple[str, ...]] = ()
+    """The names of the actions that many rows run. To-dos follow them once, after the last row."""
     most_cells, most_megabytes = MOST_CELLS, MOST_MEGABYTES
     day = DayField(label=_("Day on which it happened"), initial=timezone.localdate)
 
@@ -212,13 +215,18 @@ class Sheet(forms.Form):
     def save(self, by: Membership, **_for_all: Any) -> int:
         """Save all filled rows or none, and return how many they were."""
         self._lock()
-        for row in self.filled_rows:
-            if row.is_valid():
-                _try_to_save(row, by)
-        if faulty := self.faulty_rows:
-            raise forms.ValidationError(_("Nothing was saved. Rows to check, marked below: %d") % len(faulty))
+        with told_together(*self.repeated_actions):
+            self.save_rows([row for row in self.filled_rows if row.is_valid()], by)
+            if faulty := self.faulty_rows:
+                raise forms.ValidationError(_("Nothing was saved. Rows to check, marked below: %d") % len(faulty))
         self.finish(by)
         return len(self.filled_rows)
+
+    def save_rows(self, rows: Sequence[Any], by: Membership) -> None:
+        """Save these valid rows one by one. A sheet may write in batches what many of them share."""
+        for row in rows:
+            with faults_shown_at(row):
+                row.save(by)
 
     def finish(self, by: Membership) -> None:
         """What follows all rows, in the same transaction."""
@@ -232,11 +240,12 @@ class Sheet(forms.Form):
             list(rows.select_for_update(no_key=True).order_by("pk").values_list("pk"))
 
 
-def _try_to_save(row: SheetRow, by: Membership) -> None:
+@contextmanager
+def faults_shown_at(*rows: SheetRow) -> Iterator[None]:
+    """Undo the block if it is refused, and show the reason at these rows."""
     try:
         with atomic_with_files():
-            row.save(by)
-    except Refusal as refusal:
-        row.add_error(None, str(refusal))
-    except forms.ValidationError as fault:
-        row.add_error(None, fault)
+            yield
+    except (Refusal, forms.ValidationError) as fault:
+        for row in rows:
+            row.add_error(None, str(fault) if isinstance(fault, Refusal) else fault)

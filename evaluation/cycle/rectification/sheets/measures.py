@@ -17,8 +17,6 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField, ReasonField
 from documents.forms.merging import proposed
-from documents.rollback import atomic_with_files
-from evaluation.base.core.audit import told_together
 from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.forms.doubts import question
 from evaluation.base.core.free_text.marks import without_details
@@ -334,6 +332,7 @@ class MeasuresSheet(ClosingSheet):
 
     row_class = _Row
     folded = ("responsible", "day", "reason", "shares_reason", "no_problem")
+    repeated_actions = (ADD.name, PLAN.name)
     field_order = ("day", "due_on", "source")
     due_on = DayField(label=_("Complete by"), required=False)
     source = source_field()
@@ -401,12 +400,6 @@ class MeasuresSheet(ClosingSheet):
         is_for_work = self.needs_sign_off or has_own_days or rules_of(self.plan).measures_by
         last = self.stage_ends if is_for_work and self.stage_ends and self.stage_ends >= today else None
         return days.values_list("due_on", flat=True).first() or last
-
-    @atomic_with_files()
-    def save(self, by: Membership, **for_all: Any) -> int:
-        """To-dos and the process follow once: after each row they would take half of the time."""
-        with told_together(ADD.name, PLAN.name):
-            return super().save(by, **for_all)
 
     def finish(self, by: Membership) -> None:
         """Name the problems that stay undecided."""

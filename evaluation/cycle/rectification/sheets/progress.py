@@ -39,7 +39,7 @@ from evaluation.cycle.rectification.sheets.closing import ClosingSheet
 from evaluation.cycle.rectification.sheets.headings import PROBLEM, PROGRESS, STATUS
 from evaluation.cycle.rectification.signers import OFFICE
 from evaluation.cycle.rectification.states import DisputeState, ItemState
-from evaluation.cycle.rectification.transitions import REOPEN, RETURN
+from evaluation.cycle.rectification.transitions import FINISH, HAND_IN, REOPEN, REPORT, RETURN, SIGN_OFF
 
 _AT_WORK = (ItemState.UNDER_WAY, ItemState.RETURNED)
 _NEWS = DEEDS | {REOPEN.name, RETURN.name}
@@ -202,6 +202,7 @@ class ProgressSheet(ClosingSheet):
 
     row_class = _Row
     folded = ("day", "finding", "passed_on")
+    repeated_actions = (REPORT.name, HAND_IN.name, FINISH.name, SIGN_OFF.name)
     field_order = ("day", "verdict", "signed_off_on")
     verdict = forms.ChoiceField(label=_("Status"), choices=_Verdict.choices, initial=proposed(_Verdict.GOES_ON))
     signed_off_on = DayField(

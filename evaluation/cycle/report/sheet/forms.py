@@ -33,6 +33,7 @@ from evaluation.cycle.report.models import DutyReport, ReportFile
 from evaluation.cycle.report.sheet.entries import ReportEntry, report_entries
 from evaluation.cycle.report.sheet.files import DroppedFiles
 from evaluation.cycle.report.states import ReportState
+from evaluation.cycle.report.transitions import ACCEPT, SUBMIT
 
 _NONE, _PAPER, _DRAFT = "none", "paper", "draft"
 _ACCEPT, _RETURN, _LATER = "accept", "return", "later"
@@ -254,6 +255,7 @@ class ReportSheet(Sheet):
 
     row_class = _ReportRow
     folded = ("day",)
+    repeated_actions = (SUBMIT.name, ACCEPT.name)
     received = forms.ChoiceField(
         label=_("Reports without a file"), choices=[(key, _RECEIVED[key]) for key in (_NONE, _PAPER)]
     )

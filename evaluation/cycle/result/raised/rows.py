@@ -1,6 +1,7 @@
 """A row of the sheet of what was raised: a new thing, or a stored one."""
 
 import re
+from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, ClassVar
 
@@ -35,7 +36,7 @@ from evaluation.cycle.result.errors import NoBallotComments, NotHeard
 from evaluation.cycle.result.models import VoterRemark
 from evaluation.cycle.result.raised.comments import takes_comments
 from evaluation.cycle.result.raised.gathering import BALLOT, SOURCES, Origin, Raised, RaisedState
-from evaluation.cycle.result.raised.settling import Settlement, apply_settlement, settle, split_raised
+from evaluation.cycle.result.raised.settling import Settlement, apply_settlement, renaming, settle, split_raised
 from evaluation.cycle.result.remark_wording import LONGEST_REMARK
 
 if TYPE_CHECKING:
@@ -76,6 +77,7 @@ class OpinionSheetRow(SheetRow):
 
     item: Raised | None
     sheet: "OpinionSheet"
+    added: list[Opinion]  # what the sheet has stored of `heard`
     identified_by = ("text",)
     may_repeat = True
     headings: ClassVar = {**OPINIONS.by_key, "nature": NATURE}
@@ -290,7 +292,7 @@ class OpinionSheetRow(SheetRow):
         self._correct(origin, by)
         if isinstance(origin, Opinion) and raised.shares_wording and settlement.state == WAITING:
             actions.restore_opinion(opinion=origin, by=by)
-        settle(assessment=about, origin=origin, settlement=settlement, by=by)
+        self._settle(about, origin, settlement, by)
         if settlement.state in {REFERRED, SET_ASIDE}:
             self.sheet.still_listed += bool(_listed_as(origin))
             return
@@ -298,6 +300,18 @@ class OpinionSheetRow(SheetRow):
             self.sheet.no_longer_problems |= dict.fromkeys(_listed_as(origin), settlement.wording or typed["text"])
         if isinstance(origin, Opinion) and (self._proposal or {"about", "nature", "topic"} & set(self.changed_data)):
             self._file_under_topic(origin, settlement, had_one=bool(self._proposal or origin.topic_id))
+
+    def _settle(self, about: Assessment, origin: Origin, settlement: Settlement, by: Membership) -> None:
+        """Leave to the sheet a waiting opinion that keeps its words and its deputy: it does all of a deputy at once."""
+        is_plain = not settlement.wording and settlement.about in {None, about}
+        is_plain &= settlement.state in {WAITING, PASSED_ON}
+        if not (is_plain and isinstance(origin, Opinion) and origin.is_waiting):
+            settle(assessment=about, origin=origin, settlement=settlement, by=by)
+            return
+        if placing := renaming(origin, settlement.nature):
+            self.sheet.renamed[about][placing.nature, placing.stand_alone].append(origin.pk)
+        if settlement.state == PASSED_ON:
+            self.sheet.decided[about].append(origin)
 
     def _file_under_topic(self, opinion: Opinion, settlement: Settlement, *, had_one: bool = False) -> None:
         """The sheet files all of a topic at once, so that a rectification item stays with them."""
@@ -330,30 +344,29 @@ class OpinionSheetRow(SheetRow):
             if typed["parts"]:
                 split_raised(assessment=typed["about"], origin=remark, parts=typed["parts"], by=by)
             return
-        for text, settled in ((typed["text"], settlement), *((part, Settlement(WAITING)) for part in typed["parts"])):
-            if typed["channel"] == BALLOT:
+        settlements = [settlement, *[Settlement(WAITING)] * len(typed["parts"])]
+        if typed["channel"] == BALLOT:
+            for text, settled in zip((typed["text"], *typed["parts"]), settlements, strict=True):
                 self._add_comment(typed | {"text": text}, settled)
-            else:
-                self._add_opinion(typed | {"text": text}, settled, by)
+        else:
+            for opinion, settled in zip(self.added, settlements, strict=True):
+                self._settle_new(opinion, settled, by)
 
-    def _add_opinion(self, typed: dict[str, Any], settlement: Settlement, by: Membership) -> None:
-        """The sheet releases all of a deputy at once, which is much faster."""
-        about = typed["about"]
-        opinion = actions.add_opinion(
-            assessment=about,
-            channel=typed["channel"],
-            heard_on=typed.get("day") or timezone.localdate(),
-            text=typed["text"],
-            place=typed.get("place") or "",
-            nature=settlement.nature,
-            by=by,
-        )
+    @cached_property
+    def heard(self) -> list[actions.Heard]:
+        """Return the new opinions of this row, one for each part. The sheet writes all of a deputy at once."""
+        typed = self.cleaned_data
+        if self.item or typed["channel"] in {*IN_THE_HALL, BALLOT}:
+            return []
+        day, place = typed.get("day") or timezone.localdate(), typed.get("place") or ""
+        first = actions.Heard(typed["channel"], day, typed["text"], place, self._settlement().nature)
+        return [first, *(replace(first, text=part, nature="") for part in typed["parts"])]
+
+    def _settle_new(self, opinion: Opinion, settlement: Settlement, by: Membership) -> None:
+        typed, about = self.cleaned_data, self.cleaned_data["about"]
         if opinion.heard_on == timezone.localdate() and not ("day" in self.fields and self["day"].data):
             self.sheet.heard_today.append(opinion)
-        if settlement.state != PASSED_ON or settlement.wording or not opinion.is_waiting:
-            settle(assessment=about, origin=opinion, settlement=settlement, by=by)
-        else:
-            self.sheet.decided[about].append(opinion)
+        self._settle(about, opinion, settlement, by)
         if settlement.state in {WAITING, PASSED_ON} and not typed["parts"]:
             self._file_under_topic(opinion, settlement)
 

@@ -90,16 +90,22 @@ def settle(*, assessment: Assessment, origin: Origin, settlement: Settlement, by
         settle_raised(assessment=assessment, origin=origin, settlement=settlement, by=by)
 
 
+def renaming(opinion: Opinion, nature: str) -> actions.Placing | None:
+    """Return what gives the opinion this nature and takes it out of its topic, or None if it has that nature."""
+    if all(getattr(opinion, name) == value for name, value in fields_of(nature).items()):
+        return None
+    return actions.Placing([opinion.pk], Nature(nature), stand_alone=bool(opinion.topic_id))
+
+
 def _settle_opinion(opinion: Opinion, settlement: Settlement, by: Membership) -> None:
     reason, about = settlement.checked_reason(), settlement.about or opinion.assessment
-    is_renamed = any(getattr(opinion, name) != value for name, value in fields_of(settlement.nature).items())
+    is_renamed = renaming(opinion, settlement.nature) is not None
     is_changed = is_renamed or settlement.wording or about != opinion.assessment or settlement.state != REFERRED
     if opinion.state == OpinionState.SET_ASIDE or (opinion.state == OpinionState.REFERRED and is_changed):
         opinion = actions.put_back_opinion(opinion=opinion, by=by)
     if about != opinion.assessment:
         opinion = actions.correct_opinion(opinion=opinion, assessment=about, by=by)
-    if is_renamed:
-        placing = actions.Placing([opinion.pk], Nature(settlement.nature), stand_alone=bool(opinion.topic_id))
+    if placing := renaming(opinion, settlement.nature):
         actions.arrange_opinions(assessment=about, placings=[placing], by=by)
     if settlement.wording:
         opinion = actions.reword_opinion(opinion=opinion, text=settlement.wording, by=by)

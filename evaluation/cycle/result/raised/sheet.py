@@ -1,9 +1,10 @@
 """The one sheet on which opinions, remarks in the hall and comments on ballots are entered, read and passed on."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import cached_property
+from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from django import forms
@@ -15,21 +16,24 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Attendee, Remark
-from evaluation.cycle.opinion.actions import Placing, arrange_opinions, release_opinions
+from evaluation.cycle.meeting.transitions import ADD_REMARK
+from evaluation.cycle.opinion.actions import Placing, add_opinions, arrange_opinions, release_opinions
 from evaluation.cycle.opinion.closing import close_all
 from evaluation.cycle.opinion.marking import Marker, markers_of
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import collectable, read_by, reviewed_by, topics_of_office, within_reach
 from evaluation.cycle.opinion.states import Channel, Nature
 from evaluation.cycle.opinion.topics.proposals import Proposal, propose_topics
+from evaluation.cycle.opinion.transitions import ADD, ARRANGE, RELEASE, REWORD
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import listed_in, rules_of
-from evaluation.cycle.plan.sheets.forms import Sheet
+from evaluation.cycle.plan.sheets.forms import Sheet, faults_shown_at
 from evaluation.cycle.plan.states import OPTIONAL
 from evaluation.cycle.result.raised.comments import add_comments, takes_comments
 from evaluation.cycle.result.raised.gathering import BALLOT, SOURCES, Raised, RaisedState, everything_raised
 from evaluation.cycle.result.raised.rows import IN_THE_HALL, OpinionSheetRow
 from evaluation.cycle.result.raised.settling import turns_in_the_hall
+from evaluation.cycle.result.raised.transitions import SETTLE_RAISED
 
 if TYPE_CHECKING:
     from evaluation.cycle.result.models import VoterRemark
@@ -47,6 +51,7 @@ class OpinionSheet(Sheet):
     """
 
     row_class = OpinionSheetRow
+    repeated_actions = (ADD.name, ARRANGE.name, RELEASE.name, REWORD.name, ADD_REMARK.name, SETTLE_RAISED.name)
     use_required_attribute = False
     channel = forms.ChoiceField(label=_("Source"))
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
@@ -70,8 +75,10 @@ class OpinionSheet(Sheet):
         self.stored = list(self._stored(by))
         self.shown = list(items) or self._shown(request)
         self.proposes_for_all = request.GET.get("topics") == "all"
-        # by deputy, and by the title and nature of a topic: the IDs of the opinions that `finish` puts under it
+        # by deputy, and by the title and nature of a topic: the IDs of the opinions that are put under it
         self.filed: dict[Assessment, dict[tuple[str, Nature], list[int]]] = defaultdict(lambda: defaultdict(list))
+        # by deputy, and by a new nature and whether it leaves its topic: the IDs of the opinions that get it
+        self.renamed: dict[Assessment, dict[tuple[Nature, bool], list[int]]] = defaultdict(lambda: defaultdict(list))
         self.decided: dict[Assessment, list[Opinion]] = defaultdict(list)
         self.comments: dict[Assessment, list[VoterRemark]] = defaultdict(list)
         self.released = self.left_waiting = 0
@@ -220,11 +227,34 @@ class OpinionSheet(Sheet):
     def is_partial(self) -> bool:
         return len(self.shown) < len(self.stored)
 
-    def finish(self, by: Membership) -> None:
+    def save_rows(self, rows: Sequence[OpinionSheetRow], by: Membership) -> None:
+        """Write new opinions, their natures, releases and topics for all rows of a deputy at once."""
+        self._add_opinions(rows, by)
+        super().save_rows([row for row in rows if not row.errors], by)
+        if not self.faulty_rows:
+            self._place_and_release(by)
+
+    def _add_opinions(self, rows: Sequence[OpinionSheetRow], by: Membership) -> None:
+        by_deputy = defaultdict(list)
+        for row in rows:
+            if row.heard:
+                by_deputy[row.cleaned_data["about"]].append(row)
+        for about, own in by_deputy.items():
+            with faults_shown_at(*own):
+                added = iter(add_opinions(assessment=about, heard=[one for row in own for one in row.heard], by=by))
+                for row in own:
+                    row.added = list(islice(added, len(row.heard)))
+
+    def _place_and_release(self, by: Membership) -> None:
+        for about, renamed in self.renamed.items():
+            placings = [Placing(numbers, nature, stand_alone=leaves) for (nature, leaves), numbers in renamed.items()]
+            arrange_opinions(assessment=about, placings=placings, by=by)
         for about, opinions in self.decided.items():
             release_opinions(assessment=about, opinions=opinions, by=by)
         for about, filed in self.filed.items():
             arrange_opinions(assessment=about, placings=list(self._placings(about, filed)), by=by)
+
+    def finish(self, by: Membership) -> None:
         for about, comments in self.comments.items():
             add_comments(result=about.result, comments=comments, by=by)
         if self.cleaned_data.get("closes"):

@@ -36,7 +36,7 @@ from evaluation.cycle.result.queries import meeting_of, results
 from evaluation.cycle.result.raised.gathering import RaisedState, everything_raised
 from evaluation.cycle.result.telling.actions import hand_over_letter
 from evaluation.cycle.result.todos import is_final
-from evaluation.cycle.result.transitions import ACKNOWLEDGE, FEED_BACK, HAND_OVER
+from evaluation.cycle.result.transitions import ACKNOWLEDGE, FEED_BACK, HAND_OVER, WRITE_LETTER
 
 _AWAITED, _AGREES = "awaited", "agrees"
 _REPLIES = [(_AWAITED, _("No reply yet")), (_AGREES, _("No objection"))]
@@ -157,6 +157,7 @@ class TellingSheet(Sheet):
 
     row_class = _Row
     folded = ("day",)
+    repeated_actions = (FEED_BACK.name, WRITE_LETTER.name, HAND_OVER.name, ACKNOWLEDGE.name)
     told_by = forms.ChoiceField(
         label=_("Who did it"),
         choices=[("named", _("The person named for each deputy")), ("office", _("The office itself"))],

@@ -113,7 +113,7 @@ def test_a_further_letter_gives_its_own_days_and_its_to_do_leads_to_the_sheet(pe
     first = town.facts().measures_due
     town.sheet((TANG, "灯不亮", "问题", "票面")).press()
     (asked,) = lines(Todo.objects.filter(kind="outcome.hand_over_further"))
-    Tab(signed_in(town.by), asked.url, "day").enter("day", str(days_ago(2))).press()
+    Tab(signed_in(town.by), asked.url, "day").tick_column("told").enter("day", str(days_ago(2))).press()
     due = measures_due(town.plan, days_ago(2))
     assert (town.facts().measures_due, town.facts(number=2).plan_due) == (first, due)
     owed = Todo.objects.filter(kind__startswith="rectification.", subject_id=town.tang.pk)

@@ -106,6 +106,12 @@ def _keep(holder: Holder, entry: Entry, step: FinalStep, by: Membership) -> Kept
     return _make_final(holder, add_copy(holder, entry, store_draft(holder, draft, name, by), lines, by), step)
 
 
+def keep_as_handed_over(printed: KeptCopy) -> None:
+    """Make this print the final paper: it is known to be the one that went out, whatever the facts say by now."""
+    if not printed.is_sent and (step := final_steps(printed.holder).get(printed.key)):
+        _make_final(printed.holder, printed, step)
+
+
 def _says_the_same(printed: KeptCopy, draft: Draft, lines: list[str]) -> bool:
     is_dated_alike = printed.paper is not None and printed.paper.written_on == draft.facts.made_on
     return is_dated_alike and digest_of(printed.lines) == digest_of(lines)

@@ -17,7 +17,7 @@ from evaluation.base.core.todos import refresh
 from evaluation.base.roster.models import Congress
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.actions.copies import compare_copies, follow_final, keep_sent
-from evaluation.cycle.archive.actions.final_copies import keep_final_papers
+from evaluation.cycle.archive.actions.final_copies import keep_as_handed_over, keep_final_papers
 from evaluation.cycle.archive.actions.seal_bundle import seal_further_ratings
 from evaluation.cycle.archive.comparing.editions import edition
 from evaluation.cycle.archive.comparing.outdated import OPEN, watched
@@ -110,6 +110,7 @@ def _note_handover(copy: KeptCopy) -> None:
     if result.handovers.exists() or not record_handover(result, day, lambda told: plain(bare(told.wording)) in text):
         return
     refresh(Assessment, [about.pk])
+    keep_as_handed_over(KeptCopy.objects.get(pk=copy.pk))
     has_figures = result.made_at <= copy.at and not _tally_corrected(cast("Plan", copy.plan), copy.at)
     has_words = all(plain(words) in text for words in (about.subject.plain_name, *result.feedback_text.split()))
     if copy.outdated_digest and not copy.accepted_digest and has_figures and has_words:

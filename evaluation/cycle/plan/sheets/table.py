@@ -88,7 +88,7 @@ def _row(row: SheetRow, columns: list[_Column], numbered: str, *, is_faulty: boo
         if column.name in row.fields:
             inside = _control(row, column, f"{row.name or numbered} {column.label}", errors.get(column.name))
         else:
-            inside = _known(row.known.get(column.name, ""), is_heading=column is columns[0])
+            inside = _known(row.known.get(column.name, ""), is_bare=column is columns[0] or column.is_folded)
         inside = f"{inside}{hidden if column is columns[0] else ''}"
         about = f'data-label="{label}"' + f' data-kind="{column.kind}"' * (column.kind in {"text", "day", "tick"})
         if column.is_folded:
@@ -100,7 +100,8 @@ def _row(row: SheetRow, columns: list[_Column], numbered: str, *, is_faulty: boo
     if folded:
         names = [column.name for column in columns if column.is_folded and column.name in row.fields]
         is_open = bool(names) and (row.is_unfolded or _needs_look(row, names, errors))
-        cells.append(f"<td>{_more_button(row.name or numbered, is_open=is_open) if names else ''}</td>")
+        has_more = names or any(row.known.get(column.name) for column in columns if column.is_folded)
+        cells.append(f"<td>{_more_button(row.name or numbered, is_open=is_open) if has_more else ''}</td>")
         further = f'<tr data-more{" data-open" * is_open}><td colspan="{len(cells)}">{"".join(folded)}</td></tr>'
     faults = "".join(f'<p class="errorlist">{escape(str(fault))}</p>' for fault in errors.get("__all__", ()))
     if below := f"{faults}{conditional_escape(row.below)}":
@@ -109,10 +110,10 @@ def _row(row: SheetRow, columns: list[_Column], numbered: str, *, is_faulty: boo
     return f'<tbody id="{escape(str(row.prefix))}"{marks}><tr>{"".join(cells)}</tr>{further}</tbody>'
 
 
-def _known(shown: object, *, is_heading: bool) -> str:
-    """A cell has no padding of its own, so that a control fills it."""
+def _known(shown: object, *, is_bare: bool) -> str:
+    """Wrap the text of an ordinary cell, which has no padding of its own so that a control fills it."""
     text = conditional_escape(shown)
-    return text if is_heading or not text else f"<div>{text}</div>"
+    return text if is_bare or not text else f"<div>{text}</div>"
 
 
 def _needs_look(row: SheetRow, names: Collection[str], errors: Collection[str]) -> bool:

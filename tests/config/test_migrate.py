@@ -25,6 +25,9 @@ def changed_only(state, app, name, delay=False):
 ProjectState._find_reload_model = changed_only
 call_command(Command(), verbosity=0)
 """
+# An upgrade leaves these for the release before, which still runs meanwhile. A new installation needs none of them.
+RETIRED_TABLES = ("roster_rosterimport", "roster_uploadedtable")
+RETIRED_COLUMNS = {"opinion_opinion": "is_checked", "opinion_opiniontopic": "listed_as"}
 
 
 def made_of(data: Path) -> dict[str, set[str]]:
@@ -48,6 +51,16 @@ def _parts(sql: str) -> Iterator[str]:
     yield part.strip()
 
 
+def without_retired(schema: dict[str, set[str]]) -> dict[str, set[str]]:
+    """Leave out the retired tables, with their indexes, and the retired columns. Each must be there."""
+    assert schema.keys() >= set(RETIRED_TABLES)
+    kept = {name: parts for name, parts in schema.items() if not name.startswith(RETIRED_TABLES)}
+    for table, column in RETIRED_COLUMNS.items():
+        [definition] = [part for part in kept[table] if part.startswith(f'"{column}" ')]
+        kept[table] = kept[table] - {definition}
+    return kept
+
+
 @pytest.mark.slow
 def test_all_tables_at_once_are_those_that_the_migrations_make(
     tmp_path: Path, tmp_path_factory: pytest.TempPathFactory
@@ -58,5 +71,5 @@ def test_all_tables_at_once_are_those_that_the_migrations_make(
     environment |= {"DATA_DIR": str(long), "DJANGO_SETTINGS_MODULE": "config.settings"}
     subprocess.run([sys.executable, "-c", STEP_BY_STEP], cwd=ROOT, env=environment, check=True)
     at_once, by_steps = made_of(quick), made_of(long)
-    assert at_once == by_steps
+    assert at_once == without_retired(by_steps)
     assert {"points_entry_no_update", "workflows_process_seed"} <= at_once.keys()  # no model says these

@@ -67,4 +67,5 @@ def saved(plan):
     return [item.text for item in plan.content_items.all()]
 
 
+handler400 = "config.web.views.bad_request"
 urlpatterns = [*real, path("notes/", notes)]

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.errors import Refusal
 from documents.forms.limits import MAX_PHOTOS, MAX_REQUEST, DroppedUpload
+from documents.forms.paging import MOST_CELLS, TooManyCells
 from documents.sandbox.limits import MAX_PHOTO, MEGABYTE
 
 PHOTO_FIELD = re.compile(r"(photos?|scans|evidence)$")
@@ -79,6 +80,8 @@ def refusal_for(error: Exception) -> Refusal | None:
     if isinstance(error, TooManyFieldsSent):
         why = _("A form can have up to %(limit)s fields and ticked boxes.")
         return RequestTooLarge(why=why, limit=settings.DATA_UPLOAD_MAX_NUMBER_FIELDS)
+    if isinstance(error, TooManyCells):
+        return RequestTooLarge(why=_("One save takes up to %(limit)s cells."), limit=MOST_CELLS)
     if isinstance(error, RequestDataTooBig):
         why = _("The text in one form can take up to %(limit)s MB.")
         return RequestTooLarge(why=why, limit=settings.DATA_UPLOAD_MAX_MEMORY_SIZE // MEGABYTE)

@@ -24,6 +24,10 @@ MOST_MEGABYTES: Final = 16
 _CONTROL = re.compile(r'<(?:input|select|textarea)\b(?=[^>]*\sname="([^"]*)")(?:[^>]*\svalue="([^"]*)")?')
 
 
+class TooManyCells(BadRequest):
+    """A sheet came with more than `MOST_CELLS`."""
+
+
 def carried_along(content: str, entered: QueryDict | None, whole: Shown) -> tuple[SafeString, Shown]:
     """Return hidden fields with what was entered on other pages, and the part of `whole` for them and `content`."""
     here = {(unescape(name), unescape(value)) for name, value in _CONTROL.findall(content)}
@@ -64,7 +68,7 @@ def unpack_cells(sent: QueryDict) -> QueryDict:
     try:
         cells = json.loads(data.pop(PACKED)[-1])
         if len(cells) > MOST_CELLS:
-            raise BadRequest  # the page says so before it sends them
+            raise TooManyCells
         for name, value in cells:
             data.appendlist(str(name), value.encode(errors="replace").decode())  # half an emoji cannot be stored
     except (ValueError, TypeError, AttributeError, RecursionError) as error:

@@ -16,6 +16,7 @@ MOST_SHEETS: Final = 200
 LAST_ROW: Final = 99_999
 FAR: Final = 1_000  # empty rows above a lone cell that belongs to no table
 MOST_STRAYS: Final = 20
+UNSAVED: Final = "#="  # stands before a formula whose result the file lacks, which is read like an error of Excel's
 
 
 def too_large(limit: str, most: int) -> FileError:

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from functools import lru_cache
 
 from documents.sandbox.tables.events import Attributes, Walker, elements_of, is_on
-from documents.sandbox.tables.grid import Book, Grid, as_per_cent
+from documents.sandbox.tables.grid import UNSAVED, Book, Grid, as_per_cent
 
 _DATE_FORMATS = frozenset([*range(14, 23), *range(27, 37), 45, 47, *range(50, 59)])  # built in, the Chinese included
 _NOT_A_PATTERN = re.compile(r'"[^"]*"|\[[^\]]*\]|[\\_*].|general|E[+-]', re.IGNORECASE)
@@ -166,7 +166,7 @@ class _Cells(_Strings):
         (text, struck), kind, style = self.take(), self._cell.get("t", "n"), self._cell.get("s", "0")
         value: object = text
         if not text:  # a formula whose result is an empty text was saved as "str"
-            value = f"={self._formula}" if self._formula is not None and kind != "str" else None
+            value = f"{UNSAVED}{self._formula}" if self._formula is not None and kind != "str" else None
         elif kind == "s":
             value, struck = self.shared[int(text)]
         elif kind == "b":

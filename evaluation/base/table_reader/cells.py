@@ -8,6 +8,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from documents.numerals import read_numeral
+from documents.sandbox.tables.grid import UNSAVED
 from documents.spelling import DOTS, INVISIBLE, usual_characters
 
 HAN = "\u3007\u3400-\u4dbf\u4e00-\u9fff\uf900-\ufaff\U00020000-\U0003ffff"
@@ -81,8 +82,8 @@ def _one_line(text: str) -> str:
 
 
 def is_formula(text: str) -> bool:
-    """Whether a cell shows a formula or its error instead of a value."""
-    return text.startswith("=") or bool(re.fullmatch(r"#(?:N/A|REF!|VALUE!|DIV/0!|NAME\?|NULL!|NUM!)", text))
+    """Return whether a cell holds a formula without a result, or its error. A text that begins with = is text."""
+    return text.startswith(UNSAVED) or bool(re.fullmatch(r"#(?:N/A|REF!|VALUE!|DIV/0!|NAME\?|NULL!|NUM!)", text))
 
 
 def with_usual_dots(text: str) -> str:

@@ -1,5 +1,6 @@
 """The sheet of a stage saves all rows or none, and says at each row what is wrong."""
 
+import json
 from datetime import date
 
 import pytest
@@ -75,8 +76,13 @@ def test_a_day_without_its_year_is_the_last_such_day():
         assert [DayCell().clean(typed) for typed in ("12月4日", "1.5")] == [date(2026, 12, 4), date(2027, 1, 5)]
 
 
-@pytest.mark.parametrize("packed", ["[", "[[1, 2]]", '[["a", ""], ["b", ""]]'])
-def test_packed_cells_that_are_damaged_or_too_many_save_nothing(plan, tab, monkeypatch, packed):
-    monkeypatch.setattr("documents.forms.paging.MOST_CELLS", 1)
+@pytest.mark.parametrize("packed", ["[", "[[1, 2]]"])
+def test_packed_cells_that_are_damaged_save_nothing(plan, tab, packed):
     answer = tab.client.post("/notes/", {"day": "2025-12-04", cell(plan, 1, "text"): "义诊", "packed_cells": packed})
     assert (answer.status_code, saved(plan)) == (400, [])
+
+
+def test_too_many_cells_save_nothing_and_the_refusal_names_the_limit(plan, tab):
+    packed = json.dumps([["a", ""]] * 100_001)
+    answer = tab.client.post("/notes/", {"day": "2025-12-04", cell(plan, 1, "text"): "义诊", "packed_cells": packed})
+    assert (answer.status_code, "最多保存100000个单元格" in answer.text, saved(plan)) == (413, True, [])

@@ -205,7 +205,7 @@ def test_a_deputys_page_leads_the_office_to_the_next(plan, people, clerk, signed
 
 def test_the_day_of_a_decided_report_is_written_for_people(plan, clerk):
     sheet(clerk, plan).enter("day", str(day := days_ago(9))).enter("received", "paper").press()
-    shown = sheet(clerk, plan).root.xpath("//*[@data-kind='day']/text()")
+    shown = sheet(clerk, plan).root.xpath("//tbody//*[@data-kind='day']/text()")
     assert shown == [f"{day.year}年{day.month}月{day.day}日"] * 3
 
 

@@ -67,3 +67,15 @@ def test_an_error_of_a_formula_is_no_value() -> None:
 def test_a_party_cell_is_no_group_of_deputies() -> None:
     data = workbook(("镇人大代表名册",), ("姓名", "所在党小组", "代表团"), ("唐小溪", "二", "城关代表团"))
     assert [row.group for row in read_table(data, ReadOptions(level="town")).deputies()] == ["城关代表团"]
+
+
+def test_a_text_that_begins_with_an_equals_sign_is_text_and_only_a_real_formula_is_refused() -> None:
+    book = Workbook()
+    for row in ("镇人大代表名册",), ("姓名", "单位及职务"), ("唐小溪", "=1+1"), ("石兰", "=1+1"):
+        book.worksheets[0].append(row)
+    book.worksheets[0]["B3"].data_type = "s"
+    kept = io.BytesIO()
+    book.save(kept)
+    read = read_table(kept.getvalue(), ReadOptions(level="town"))
+    assert [row.employer_title for row in read.deputies()] == ["=1+1", ""]
+    assert codes(read) == [("formula_unsaved", 4, "单位及职务")]

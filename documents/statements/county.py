@@ -68,7 +68,7 @@ class YearSum:
     year_share: Share | None = None  # of the deputies, who reported this year
     least_share: str = ""  # that the plan asks for each year, in words
     coverage_note: str = ""  # how the term is counted
-    is_least: bool = False  # more than `coverage` says may have reported
+    is_least: bool = False  # more than `in_term` may have reported, so there is no `coverage`
     by_roster: bool = False  # the roster counts some of the deputies, whatever their offices left blank
     unit: str = "名"  # of the results: 人次 where a deputy may be in them twice
     share_of: str = "代表"  # the deputies of whom `year_share` and `least_share` are
@@ -80,10 +80,7 @@ class YearSum:
     deputies: int = 0  # as far as the offices state them
     has_rest: bool = False  # at some level, fewer are known to have reported in the term than there are
     without_result: int = 0  # of `reported`: neither in `scales` nor `withheld`; 0 if that is not known
-    heard_earlier: str = ""  # the deputies of missing offices whose earlier years count in the term
     shares_unknown: str = ""  # a sentence on the offices that cannot be held against `least_share`
-    doubt_note: str = ""  # a sentence on why `levels` may still change
-    successors: int = 0  # have yet to report, and are not in `coverage`: it holds those whose seats they took
 
 
 def _basis(figure: Figure | Share) -> str:
@@ -141,7 +138,6 @@ def _this_year(figures: YearSum) -> str:
     if figures.orally and figures.in_writing and figures.orally + figures.in_writing == count:
         divisions.append(f"口头述职{figures.orally}名、书面述职{figures.in_writing}名")
     said = f"本年度述职的代表中，{'；'.join(divisions)}。" if divisions else ""
-    said += figures.doubt_note
     if figures.least_share and (share := figures.year_share):
         said += f"本年度述职的{figures.share_of}{_least(figures, share)}占{_counted(figures, share)}"
         said += f"{figures.share_of}总数的{share.percent}{_basis(share)}，"
@@ -159,7 +155,7 @@ def _so_far(report: "CountyReport") -> str:
     figures = report.figures
     coverage, least, deputies = figures.coverage, "至少" * figures.is_least, figures.term_of
     if coverage and coverage.part:
-        least = least or _least(figures, coverage)
+        least = _least(figures, coverage)
         said = f"本届以来，{_counted(figures, coverage)}{coverage.whole}名{deputies}中"
         said += f"累计已有{least}{coverage.part}名述职，{least}占{coverage.percent}{_basis(coverage)}。"
     elif figures.in_term > figures.reported.value:
@@ -176,8 +172,7 @@ def _not_in(report: "CountyReport") -> str:
     for deputies in dict.fromkeys(deputies for _office, deputies in levels):
         offices = tuple(office for office, of in levels if of == deputies)
         lacks.append(f"{_listed(offices, report.units)}未报送{deputies}的情况")
-    earlier = report.figures.heard_earlier and f"和往年已述职的{report.figures.heard_earlier}"
-    apart = f"除按名册统计的人数{earlier}外，" * bool(missing and report.figures.by_roster)
+    apart = "除按名册统计的人数外，" * bool(missing and report.figures.by_roster)
     return f"{'，'.join(lacks)}，{apart}{'未报送的部分' * bool(levels)}未计入本报告。" if lacks else ""
 
 
@@ -235,13 +230,11 @@ def _next_steps(report: "CountyReport") -> str:
         steps.append(f"督促未达到比例的{report.units}按方案组织述职")
     if (solved := figures.solved) and solved.part < solved.whole:
         steps.append(f"跟踪尚未解决的{_rest(solved, '项')}问题")
-    coverage, successors = figures.coverage, f"{figures.successors}名继任代表" * bool(figures.successors)
+    coverage = figures.coverage
     if coverage.part < coverage.whole if coverage else figures.has_rest or 0 < figures.in_term < figures.deputies:
         has_others = figures.term_of == "代表" != figures.share_of  # than those of whom the plan asks its share
-        rest = _rest(coverage, "名") if coverage and not (figures.is_least or figures.missing or has_others) else ""
-        steps.append(f"安排其余{rest}代表{f'和{successors}' * bool(rest and successors)}述职")
-    elif successors:
-        steps.append(f"安排{successors}述职")
+        rest = _rest(coverage, "名") if coverage and not (figures.missing or has_others) else ""
+        steps.append(f"安排其余{rest}代表述职")
     numerals = [f"{numeral}是" for numeral in NUMERALS] if steps[1:] else [""]
     return "".join(f"{numeral}{step}。" for numeral, step in zip(numerals, steps, strict=False))
 

@@ -46,7 +46,7 @@ from evaluation.cycle.review.models import RecordedStep
 from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
 from evaluation.outcomes.appraisal.commending.actions import commend
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, Commendation, DeputyAppraisal
-from evaluation.outcomes.figures.models import GivenTable, OfficeReturn
+from evaluation.outcomes.figures.models import GivenTable, OfficeReturn, UnsentDownloads
 from evaluation.outcomes.figures.returns.actions import release_return
 from evaluation.outcomes.figures.returns.contents import Contents
 from evaluation.outcomes.points import actions as points
@@ -155,6 +155,10 @@ class World(Cycle):
     @cached_property
     def given_table(self) -> GivenTable:
         return self.people.term.given_tables.create()
+
+    @cached_property
+    def unsent_downloads(self) -> UnsentDownloads:
+        return UnsentDownloads.objects.create(congress=self.people.town, year=2026)
 
     @cached_property
     def ticked_by_mistake(self) -> Assessment:

@@ -29,7 +29,7 @@ from evaluation.cycle.plan.states import NO_YEAR, PlanState
 from evaluation.cycle.plan.transitions import REMIND
 from evaluation.cycle.review.queries import reviews_visible_to
 from evaluation.cycle.single.presenters import home_card
-from evaluation.outcomes.figures.county.presenters import READERS_OF_RETURNS, sum_asked
+from evaluation.outcomes.figures.county.presenters import READERS_OF_RETURNS, SumPage
 from evaluation.outcomes.figures.returns.years import years_of
 from workflows.definitions import flow_of
 from workflows.deployment import is_deploying, unfinished_deployment
@@ -162,7 +162,7 @@ def subordinates(request: MemberRequest) -> HttpResponse:
     facts = {
         "year": year,
         "years": years,
-        "page": sum_asked(request, year) if is_above and who.role in READERS_OF_RETURNS else None,
+        "page": SumPage(who, year) if is_above and who.role in READERS_OF_RETURNS else None,
         "sends_down": is_above and who.role == Role.ORGANISER,
     }
     table = SubordinatesTable(progress_of_subordinates(who, year=year))

@@ -8,6 +8,7 @@ from evaluation.outcomes.figures.returns.models import (
     ReturnsDue,
     ReturnWay,
     SentTrace,
+    UnsentDownloads,
 )
 
 __all__ = [
@@ -19,6 +20,7 @@ __all__ = [
     "ReturnsDue",
     "SentTrace",
     "StatedFigures",
+    "UnsentDownloads",
 ]
 
 

@@ -28,6 +28,7 @@ own_return         GET    200     404    404    404    404   404     404    200 
 own_return         POST   422     404    404    404    404   404     404    403    404   | 422    404   422    | in
 own_figures        GET    200     404    404    404    404   404     404    404    404   | 200    404   set    | in
 own_figures        POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
+downloads_unsent   POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 office_return      GET    200     404    404    404    404   404     404    200    404   | 404    404   200    | in
 """
 

@@ -1,5 +1,6 @@
 """Filing a county's papers on its towns' returns with the plan that it sent down."""
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from django.db.models import Q
@@ -39,10 +40,17 @@ def file_sent_up(plan: Plan, name: str, data: bytes, by: Membership) -> None:
     plan.papers.filter(pk=paper.pk, is_obsolete=True).update(is_obsolete=False)
 
 
-def set_unsent_aside(plan: Plan) -> None:
-    """Keep the downloads for the higher congress out of the bundle: the clerk says that they were not passed on."""
+def set_unsent_aside(plan: Plan) -> list[int]:
+    """Keep the downloads for the higher congress out of the bundle, as not passed on, and return their keys."""
     downloads = plan.papers.filter(kind="county_report", file_name__startswith=SENT_UP, uploaded=False)
-    downloads.exclude(file_name__endswith=".pdf").update(is_obsolete=True)
+    keys = list(downloads.filter(is_obsolete=False).exclude(file_name__endswith=".pdf").values_list("pk", flat=True))
+    plan.papers.filter(pk__in=keys).update(is_obsolete=True)
+    return keys
+
+
+def restore_sent(plan: Plan, keys: Collection[int]) -> None:
+    """Let the downloads that `set_unsent_aside` returned count again."""
+    plan.papers.filter(pk__in=keys).update(is_obsolete=False)
 
 
 def _dated_report(plan: Plan, entry: Entry, facts: CountyReport) -> Record:

@@ -1,18 +1,16 @@
 """A congress's year with those of its lower offices: the sum that it reads, and the return that it sends up."""
 
-from collections import Counter, defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections import Counter
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from fractions import Fraction
+from functools import cached_property
 
-from django.db.models import Q
 from django.utils import timezone
 
 from documents.facts.parties import is_working_committee
-from evaluation.base.roster.lower_offices import place_of
-from evaluation.base.roster.models import Congress, Mandate, Membership
-from evaluation.base.roster.models.deputy import detail_in_term
+from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.seats.terms import years_before
 from evaluation.base.roster.states import Level
 from evaluation.cycle.archive.papers.names_upward import levels_above
@@ -22,37 +20,38 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.result.queries import own_untold
 from evaluation.outcomes.figures.county.adding import (
-    LevelRows,
-    fewer,
+    Confirmed,
+    LevelSum,
+    RosterCount,
+    Row,
     figures_added,
-    least_in_term,
-    levels_stated,
-    rows_by_level,
+    sums_by_level,
     with_levels,
     withheld_in,
 )
-from evaluation.outcomes.figures.county.departures import Departures, Names, departures_by_home, home_name, with_seats
+from evaluation.outcomes.figures.county.by_roster import roster_counts
 from evaluation.outcomes.figures.county.disclosure import Disclosure, Results, disclosure
 from evaluation.outcomes.figures.county.own_year import OwnYear, has_result_since_stated, own_year, plans_of_year
-from evaluation.outcomes.figures.county.seats import Seat
+from evaluation.outcomes.figures.county.rows import (
+    ConfirmedReturn,
+    heard_at_own_meetings,
+    own_rows,
+    returns_of_term,
+    rows_of,
+)
 from evaluation.outcomes.figures.county.sent import keep_trace, traces_of
-from evaluation.outcomes.figures.county.stated import APART
 from evaluation.outcomes.figures.county.traces import Trace
-from evaluation.outcomes.figures.models import OfficeReturn, ReturnedDeputy, ReturnWay
-from evaluation.outcomes.figures.returns.checks import earlier_ratings, totals_count_ratings
-from evaluation.outcomes.figures.returns.completing import without_rows
+from evaluation.outcomes.figures.models import OfficeReturn, ReturnWay, StatedFigures
+from evaluation.outcomes.figures.returns.checks import totals_count_ratings
 from evaluation.outcomes.figures.returns.contents import (
-    ORAL,
-    WRITTEN,
     Contents,
     LevelFigures,
     NamedResult,
     UnnamedTotal,
     without_result,
 )
-from evaluation.outcomes.figures.returns.own_deputies import rows_about, take_roster_levels, unconfirmed_names
-from evaluation.outcomes.figures.returns.queries import current_returns, day_due, lower_offices
-from evaluation.outcomes.figures.returns.reading.offices import short_name
+from evaluation.outcomes.figures.returns.own_deputies import rows_about, unconfirmed_names
+from evaluation.outcomes.figures.returns.queries import day_due, lower_offices
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,17 +63,18 @@ class OfficeRow:
     received: OfficeReturn | None = None
     first_on: date | None = None  # of its first return: a correction makes nobody late
     is_dated: bool = True  # False: `first_on` is only the day on which a file without a day was taken in
-    known: Mapping[str, int] = field(default_factory=dict)  # by level: have reported there in the term for certain
-    heard_here: int = 0  # its deputies whom the congress heard this year, and whom its return does not count
-    heard_here_in_term: frozenset[Seat] = frozenset()  # likewise, in the term
-    perhaps_here: int = 0  # heard by the congress this year, of whom either is not known
+    confirmed: tuple[Confirmed, ...] = ()
 
     @property
     def levels(self) -> tuple[LevelFigures, ...]:
         return self.contents.levels if self.contents else ()
 
+    @property
+    def level_rows(self) -> list[Row]:
+        return rows_of(replace(self.contents, office=self.office.name), self.confirmed) if self.contents else []
 
-@dataclass(frozen=True, slots=True)
+
+@dataclass(frozen=True)
 class Account:
     """`own` is None where the congress has lower offices and heard nobody itself."""
 
@@ -83,33 +83,34 @@ class Account:
     lower: tuple[OfficeRow, ...]
     own: OwnYear | None
     due_on: date | None
-    seats: int = 0  # of its own level, by its roster
     sent: tuple[Trace, ...] = ()
-    seats_above: Mapping[str, int] = field(default_factory=dict)  # as `seats`, of higher levels that towns hear too
-    heard: Mapping[str, int] = field(default_factory=dict)  # by level: on its roster, and known to have reported
-    confirmed: tuple[NamedResult, ...] = ()  # the rows of returns that are about deputies of its roster
-    heard_twice: tuple[NamedResult, ...] = ()  # its own rows of those whom a return counts too
+    roster: Mapping[str, RosterCount] = field(default_factory=dict)  # of the levels whose deputies are on the roster
+    returns_of_term: tuple[ConfirmedReturn, ...] = ()  # up to this year
     least_share: Fraction | None = None  # of the deputies each year, by the plan that was sent down
     own_records: OwnYear | None = None  # as `own`, also where it heard nobody this year
-    heard_further: frozenset[str] = frozenset()  # the levels of which it heard deputies whom no return names
-    rated_again: frozenset[str] = frozenset()  # the offices that rated a deputy whom another's total may hold too
-    listed_again: tuple[NamedResult, ...] = ()  # the rows that show the next office who was rated twice
     sent_down: Plan | None = None  # the plan that the lower offices carry out
-    heard_apart: Mapping[str, int] = field(default_factory=dict)  # by level: in the term, and of no lower office
-    roster_names: Mapping[tuple[str, str, str], str] = field(default_factory=dict)  # by office, name and constituency
-    rated_here_too: int = 0  # deputies whose named result from below gives way to that of its own meeting
-    unplaced: tuple[int, ...] = ()  # its deputies without a town or delegation, on a roster that places others
-    recounted: frozenset[str] = frozenset()  # the offices whose number of deputies gave way to the roster's
-
-    def absent_from(self, row: OfficeRow) -> Counter[str]:
-        """Return, by level of the roster, what is known of the office's term and has no row in this year's return."""
-        stated, seats = {each.level for each in row.levels}, {self.congress.level: self.seats, **self.seats_above}
-        return Counter({key: count for key, count in row.known.items() if seats.get(key) and not stated & {key, ""}})
 
     @property
+    def level_rows(self) -> list[Row]:
+        """The rows of the sum: one for each office and level, and last those of the congress's own meetings."""
+        lower = [row for office in self.lower for row in office.level_rows]
+        return [*lower, *own_rows(self.own)] if self.own else lower
+
+    @cached_property
+    def by_level(self) -> dict[str, LevelSum]:
+        return sums_by_level(self.level_rows, self.roster)
+
+    @cached_property
     def counts_ratings(self) -> bool:
         """Whether a deputy may be twice among the results, which are then so many 人次."""
-        return any(row.office.name in self.rated_again for row in self.rows)
+        rated = {
+            (person.deputy, row.office.name)
+            for row in self.rows
+            for person in row.confirmed
+            if _is_rated(person.listed) or (row.contents and row.contents.unnamed)
+        }
+        is_rated_by_two = len({deputy for deputy, _office in rated}) < len(rated)
+        return is_rated_by_two or bool(self._listed_twice())
 
     def divides_by_voters(self, total: UnnamedTotal) -> bool:
         """Whether the rates of one scale's sum are of those present: by the plan's rule, if every result has them."""
@@ -128,7 +129,10 @@ class Account:
 
     @property
     def rows(self) -> tuple[OfficeRow, ...]:
-        return (*self.lower, OfficeRow(self.congress, self.own.in_full)) if self.own else self.lower
+        if self.own is None:
+            return self.lower
+        own = OfficeRow(self.congress, self.own.in_full, confirmed=tuple(heard_at_own_meetings(self.own)))
+        return *self.lower, own
 
     @property
     def returns(self) -> list[Contents]:
@@ -143,7 +147,7 @@ class Account:
         sized = {
             row.office.name for row in self.lower for each in row.levels if each.level == Level.TOWN and each.deputies
         }
-        waiting = (row for row in self._named_below() if row not in self.confirmed)
+        waiting = (row for row in self._named_below() if not self._person_in(row))
         is_any = any(row.level != Level.TOWN or row.office not in sized for row in waiting)
         return unconfirmed_names(self.congress, self.year) if is_any else []
 
@@ -166,32 +170,38 @@ class Account:
     def results(self) -> Results:
         """A name that came from below was given to this congress alone, so it is private here."""
         own = self.own.results if self.own else Results()
-        rated = [row for row in self._named_below() if _is_rated(row)]
-        named = (Counter(rated) - Counter(earlier_ratings(rated))).elements()
         received = [(row.office.name, row.contents) for row in self.lower if row.contents]
         totals = [replace(total, office=office) for office, contents in received for total in contents.unnamed]
-        return Results(public=own.public, private=[*own.private, *named], totals=totals)
+        return Results(public=own.public, private=[*own.private, *self._rated_below()], totals=totals)
+
+    def _rated_below(self) -> list[NamedResult]:
+        """Return the named results of the returns. Of a deputy whom one office rated twice, the later one counts."""
+        rated = [row for row in self._named_below() if _is_rated(row)]
+        latest = {}
+        for position, row in sorted(enumerate(rated), key=lambda numbered: numbered[1].day or date.min):
+            person = self._person_in(row)
+            latest[row.office, person.deputy if person else (row.level, row.name, row.constituency)] = position
+        return [rated[position] for position in sorted(latest.values())]
 
     def _named_below(self) -> list[NamedResult]:
         """Return the named rows of the returns, each under the office that sent it."""
         received = [(row.office.name, row.contents) for row in self.lower if row.contents]
         return [replace(row, office=office) for office, contents in received for row in contents.named]
 
-    @property
-    def by_level(self) -> dict[str, LevelRows]:
-        lower = [row.contents for row in self.lower if row.contents]
-        own = self.own.figures if self.own else Contents("", self.year)
-        levels = {row.level: row for row in own.levels}
-        for row in self.heard_twice if self.own else ():
-            levels[row.level] = fewer(levels[row.level], 1, row.delivery)
-        seats = {self.congress.level: self.seats, **self.seats_above}
-        stated = self.own_records.stated if self.own_records else {}
-        settled = {level: stated[key] for level in Level.values if (key := f"{level}_reported_in_term") in stated}
-        own = replace(own, levels=tuple(levels.values()))
-        apart = {level: stated[key] for level in Level.values if (key := f"{level}_{APART}") in stated}
-        further = self.heard_further - apart.keys()
-        absent = sum(map(self.absent_from, self.lower), Counter[str]())
-        return rows_by_level(lower, own, seats, self.heard, settled, further, {**self.heard_apart, **apart}, absent)
+    @cached_property
+    def _confirmed(self) -> dict[NamedResult, Confirmed]:
+        return {without_result(person.listed): person for row in self.lower for person in row.confirmed}
+
+    def _person_in(self, row: NamedResult) -> Confirmed | None:
+        """Return the deputy as whom a named row from below is confirmed."""
+        return self._confirmed.get(without_result(row))
+
+    def _listed_twice(self) -> list[NamedResult]:
+        """Return the rows, without results, of those whom an office's totals hold with two ratings."""
+        offices = {row.office.name for row in self.lower if row.contents and totals_count_ratings(row.contents)}
+        named = [row for row in self._named_below() if row.office in offices] if offices else []
+        times = Counter((row.office, row.level, row.name) for row in named)
+        return [without_result(row) for row in named if times[row.office, row.level, row.name] > 1]
 
     def leaving(self, *, with_names: bool = False, with_list: bool = True) -> Disclosure:
         """Return what may leave the office, in whichever paper.
@@ -203,8 +213,8 @@ class Account:
         above = levels_above(self.congress)
         reported = [*self.own.figures.named] if self.own else []
         below = self._named_below()
-        reported += [without_result(row) for row in below if row.level in above or row in self.confirmed]
-        reported += [row for row in self.listed_again if row not in reported]
+        reported += [without_result(row) for row in below if row.level in above or self._person_in(row)]
+        reported += [row for row in self._listed_twice() if row not in reported]
         figures = figures_added(self.congress.name, self.year, self.returns, self.by_level)
         missing = (*(office.name for office in self.missing), *figures.missing)
         figures = replace(figures, named=tuple(reported) if with_list else (), missing=missing)
@@ -214,11 +224,17 @@ class Account:
         return replace(leaving, contents=replace(leaving.contents, named=named))
 
     def _as_on_roster(self, row: NamedResult) -> NamedResult:
-        name = self.roster_names.get((row.office, row.name, row.constituency), row.name).partition("（")[0]
-        return row if name == row.name.partition("（")[0] else replace(row, name=name)
+        """Give a confirmed row the roster's name and constituency, so that two rows of one deputy read alike."""
+        person = self._person_in(row)
+        if person is None:
+            return row
+        name = person.name.partition("（")[0]
+        if name == row.name.partition("（")[0]:
+            name = row.name
+        return replace(row, name=name, constituency=person.constituency or row.constituency)
 
     def afresh(self) -> "Account":
-        """Return the account as if nothing had left yet, for a clerk who passed no earlier download on."""
+        """Return the account as if nothing had left yet."""
         return replace(self, sent=())
 
     @property
@@ -240,294 +256,58 @@ def withheld_since(at_first: Disclosure, now: Disclosure) -> int:
     return max(results, results + now.grades_left_out - at_first.grades_left_out, 0)
 
 
-@dataclass(frozen=True, slots=True)
-class _Confirmed:
-    """A row of a return that the clerk has recognised. Of a deputy's rows, one with a result counts, else the last."""
-
-    seat: Seat
-    stored: int
-    at: int
-    row: NamedResult
-    office: str
-
-
 def _is_rated(row: NamedResult) -> bool:
     return bool(row.votes or row.grade)
 
 
-def _misspelt(named: Sequence[_Confirmed]) -> list[_Confirmed]:
-    """Return the rows of deputies who count under another name in the same return."""
-    in_order = sorted(named, key=lambda each: (_is_rated(each.row), each.at))
-    names = {(each.stored, each.seat): each.row.name for each in in_order}
-    return [each for each in named if each.row.name != names[each.stored, each.seat]]
-
-
 def account_of(congress: Congress, year: int, reader: Membership | None = None) -> Account:
-    """A town's year is its own meetings. A county's has the returns of its towns too, and no deputy twice."""
-    received = {stored.sender_id: stored for stored in current_returns(congress, year)}
+    """Gather a congress's year. A town's is its own meetings, and a county's has the returns of its towns too."""
     offices, sent = list(lower_offices(congress)), traces_of(congress, year)
     if not offices:
         return Account(congress, year, (), own_year(congress, year, reader=reader), None, sent=sent)
-    answers = ReturnedDeputy.objects.filter(
-        office_return__congress=congress, office_return__year__lte=year, office_return__replaced_at=None
-    )
-    answered = answers.values_list(
-        "office_return", "position", "office_return__sender", "mandate", "mandate__deputy", "mandate__level"
-    )
-    take_roster_levels(list(received.values()), ((pk, at, level) for pk, at, *_seat, level in answered))
-    rows = [(pk, at, mandate, deputy, level) for pk, at, _sender, mandate, deputy, level in answered if mandate]
-    below = (LevelFigures(congress.level), *levels_stated([stored.contents for stored in received.values()]))
-    own = own_year(congress, year, below, reader)
-    names = dict(answers.exclude(mandate=None).values_list("mandate__deputy", "mandate__deputy__name"))
-    by_key = {stored.pk: stored for stored in received.values()}
-    named = [
-        _Confirmed((deputy, level), pk, at, by_key[pk].contents.named[at], by_key[pk].sender.name)
-        for pk, at, _mandate, deputy, level in rows
-        if pk in by_key
-    ]
-    misspelt = _misspelt(named)
-    named = [each for each in named if each not in misspelt]
-    counting = {each.seat: each for each in sorted(named, key=lambda each: (_is_rated(each.row), each.stored, each.at))}
-    twice = {seat: row for seat, row in own.reporters.items() if seat in counting}
-    outdone = [row for seat, row in twice.items() if _is_rated(counting[seat].row) and not _is_rated(row)]
-    own = replace(
-        own, figures=replace(own.figures, named=tuple(row for row in own.figures.named if row not in outdone))
-    )
-    repeated = [each for each in named if each.stored != counting[each.seat].stored]
-    unlisted = [each for each in named if each.seat in twice and twice[each.seat] not in outdone]
-    plan = plan_sent_down(congress, year)
-    in_use = {row.level for row in below[1:]} | {*(rules_of(plan).reporting_level if plan else ())}
-    counted = {
-        office.pk: with_levels(
-            _without(received[office.pk], repeated, unlisted, misspelt), _asked(congress, office, in_use)
-        )
-        for office in offices
-        if office.pk in received
-    }
-    first = _first_days(congress, year) if received else {}
-    departures = departures_by_home(congress, year, own.roster)
-    left = {office.name: departures[short_name(place_of(office.name, congress))] for office in offices}
-    gone = {office: each.heard for office, each in left.items()}
-    known, home_of = _known_in_term(congress, year, own, counting, gone), _homes(congress, own)
-    named_in_term = {(sender, own.roster.seats.get(mandate)) for _pk, _at, sender, mandate, *_seat in answered}
-    by_name = {office.name: _names(congress, office, own, home_of, counting, named_in_term) for office in offices}
-    counted, recounted = _by_roster(congress, offices, counted, below, home_of, known, left, by_name)
-    lower = tuple(
-        OfficeRow(office, counted.get(office.pk), received.get(office.pk), *first.get(office.pk, (None, True)))
-        for office in offices
-    )
-    lower = tuple(replace(row, known=known[row.office.name]) for row in lower)
-    seats, heard = _on_roster(own, {row[2] for row in rows})
-    further = {*own.roster.heard_here, *own.reporters} - {(deputy, level) for *_row, deputy, level in rows}
-    apart = further & _of_no_office(congress, own, lower) if further else set()
-    only_here = own.reporters.keys() - counting.keys() - (apart if len(counted) == len(offices) else set())
-    lower = _with_heard_here(congress, lower, home_of, by_name, only_here, further)
-    apart |= {seat for row in lower for seat in row.heard_here_in_term}
-    in_totals = [each for each in named if not _is_rated(each.row) and by_key[each.stored].contents.unnamed]
-    here_too = [each for each in in_totals if each.seat in twice and _is_rated(twice[each.seat])]
-    again = {each.office for each in in_totals if each in repeated} | {congress.name for _each in here_too}
-    second_rows = [
-        replace(each.row, office=each.office, level=each.seat[1])
-        for each in in_totals
-        if each in repeated or each in here_too
-    ]
-    for stored in received.values():
-        if totals_count_ratings(stored.contents):
-            again.add(stored.sender.name)
-            second_rows += _listed_twice(stored)
-    return Account(
+    of_term, plan = returns_of_term(congress, year), plan_sent_down(congress, year)
+    received = {each.stored.sender_id: each for each in of_term if each.stored.year == year}
+    stated_levels = {row.level for each in received.values() for row in each.stored.contents.levels}
+    levels_in_use = stated_levels | set(rules_of(plan).reporting_level if plan else ())
+    first_days = _first_days(congress, year) if received else {}
+
+    def office_row(office: Congress) -> OfficeRow:
+        if office.pk not in received:
+            return OfficeRow(office)
+        stored, (first_on, is_dated) = received[office.pk].stored, first_days[office.pk]
+        contents = with_levels(stored.contents, _asked(congress, office, levels_in_use))
+        return OfficeRow(office, contents, stored, first_on, is_dated, received[office.pk].confirmed)
+
+    levels_below = {congress.level, *stated_levels}
+    own = own_year(congress, year, levels_below, reader)
+    account = Account(
         congress,
         year,
-        lower,
-        None if own.is_empty else own,
-        returns_due(congress, year),
-        seats=seats.get(congress.level, 0),
+        lower=tuple(map(office_row, offices)),
+        own=None if own.is_empty else own,
+        due_on=returns_due(congress, year),
         sent=sent,
-        heard=heard,
-        heard_twice=tuple(twice.values()),
-        seats_above={row.level: seats.get(row.level, 0) for row in below if row.level in levels_above(congress)},
-        confirmed=tuple(replace(each.row, office=each.office) for each in named),
+        returns_of_term=tuple(of_term),
         least_share=_least_share(plan),
         own_records=own,
-        rated_again=frozenset(again),
-        listed_again=tuple(second_rows),
         sent_down=plan,
-        heard_further=frozenset(level for _deputy, level in further - apart),
-        heard_apart=Counter(level for _deputy, level in apart),
-        roster_names={(each.office, each.row.name, each.row.constituency): names[each.seat[0]] for each in named},
-        rated_here_too=len({each.seat for each in unlisted if _is_rated(each.row)}),
-        unplaced=tuple(seat[0] for seat, home in home_of.items() if not home) if any(home_of.values()) else (),
-        recounted=recounted,
     )
+    earlier_rows = [row for each in of_term if each.stored.year < year for row in each.rows]
+    earlier_rows += _own_rows_stated_before(congress, year, levels_below)
+    return replace(account, roster=roster_counts(congress, year, account.level_rows, earlier_rows))
 
 
-def _names(
-    congress: Congress,
-    office: Congress,
-    own: OwnYear,
-    home_of: Mapping[Seat, str],
-    counting: Mapping[Seat, _Confirmed],
-    named_in_term: Collection[tuple[int, Seat | None]],
-) -> Names:
-    place, named = short_name(place_of(office.name, congress)), {seat for _sender, seat in named_in_term}
-    returned = frozenset(seat for sender, seat in named_in_term if sender == office.pk and seat and seat in home_of)
-    earlier = {seat for seat in own.roster.heard_earlier if home_of.get(seat) == place and seat not in named}
-    this_year = sum(each.office == office.name and seat in home_of for seat, each in counting.items())
-    above = {*own.roster.heard_here, *own.reporters} - named - earlier
-    return Names(returned, returned | earlier, this_year, sum(home_of.get(seat) == place for seat in above))
-
-
-def _by_roster(
-    congress: Congress,
-    offices: Sequence[Congress],
-    returns: Mapping[int, Contents],
-    below: Sequence[LevelFigures],
-    home_of: Mapping[Seat, str],
-    known: Mapping[str, Counter[str]],
-    left: Mapping[str, Departures],
-    by_name: Mapping[str, Names],
-) -> tuple[dict[int, Contents], frozenset[str]]:
-    """Return each office's return with what the roster knows of it, and the offices whose deputies it counted anew."""
-    homes = Counter(home_of.values() if all(home_of.values()) else ())
-    is_whole_roster = sum(row.deputies or 0 for row in below if row.level == congress.level) <= homes.total()
-    unseated = _places_without_seats(congress, offices, homes) if is_whole_roster else set()
-    counted, recounted = {}, set()
-    for office in (each for each in offices if each.pk in returns):
-        place = short_name(place_of(office.name, congress))
-        seated = homes[place] * (sum(place in home for home in homes) == 1)  # a joint delegation tells nothing
-        contents = with_seats(returns[office.pk], congress.level, seated, left[office.name], by_name[office.name])
-        if contents != returns[office.pk]:
-            recounted.add(office.name)
-        contents = _with_known(contents, known[office.name], {congress.level: seated})
-        counted[office.pk] = _with_no_deputies(contents, congress.level) if place in unseated else contents
-    return counted, frozenset(recounted)
-
-
-def _known_in_term(
-    congress: Congress, year: int, own: OwnYear, counting: Mapping[Seat, _Confirmed], gone: Mapping[str, int]
-) -> dict[str, Counter[str]]:
-    """Count by office and level the more of its confirmed names and of what it stated in the term's earlier years.
-
-    A deputy whom several offices have named counts for the last of them alone. `gone`: by office, how many have
-    reported and no longer count.
-    """
-    returns = OfficeReturn.objects.filter(congress=congress, year__in=years_before(congress.pk, year), replaced_at=None)
-    earlier = list(returns.select_related("sender").order_by("year", "pk"))
-    seats: dict[int, set[Seat]] = defaultdict(set)
-    answers = ReturnedDeputy.objects.filter(
-        Q(mandate__in=own.roster.seats) | Q(mandate=None), office_return__in=earlier
-    )
-    rows = list(answers.values_list("office_return", "position", "mandate", "mandate__level"))
-    take_roster_levels(earlier, ((pk, at, level) for pk, at, _mandate, level in rows))
-    for pk, _at, mandate, _level in rows:
-        if mandate:
-            seats[pk].add(own.roster.seats[mandate])
-    heard_by = {seat: stored.sender.name for stored in earlier for seat in seats[stored.pk]}
-    heard_by |= {seat: each.office for seat, each in counting.items()}
-    known: dict[str, Counter[str]] = defaultdict(Counter)
-    for (_deputy, level), office in heard_by.items():
-        known[office][level] += 1
-    for stored in earlier:
-        moved = Counter(seat[1] for seat in seats[stored.pk] if heard_by[seat] != stored.sender.name)
-        moved[congress.level] += gone.get(stored.sender.name, 0)
-        stated = Counter({row.level: least_in_term(row) or 0 for row in stored.contents.levels})
-        known[stored.sender.name] |= stated - moved
-    return known
-
-
-def _with_known(contents: Contents, known: Counter[str], seated: Mapping[str, int]) -> Contents:
-    """Give each row what is known of its term, and the roster's number of deputies where the office left that blank."""
-    levels = []
-    for row in contents.levels:
-        of_all = max(known[""], known.total() - known[""]) if len(contents.levels) == 1 else known[""]
-        deputies = seated.get(row.level, 0)
-        fits = row.deputies is None and deputies >= (least_in_term(row) or 1)
-        in_term = max(known[row.level] if row.level else of_all, row.reported or 0)
-        levels.append(replace(row, deputies=deputies if fits else row.deputies, known_in_term=in_term))
-    return replace(contents, levels=tuple(levels))
-
-
-def _with_heard_here(
-    congress: Congress,
-    lower: Sequence[OfficeRow],
-    home_of: Mapping[Seat, str],
-    by_name: Mapping[str, Names],
-    this_year: Collection[Seat],
-    in_term: Collection[Seat],
-) -> tuple[OfficeRow, ...]:
-    """Give each office those of its deputies whom only the congress heard, `this_year` and `in_term`.
-
-    They are known to be further deputies only where all whom the office counts are known by name.
-    """
-    places = [short_name(place_of(row.office.name, congress)) for row in lower]
-    homes = [home_of[seat] for seat in this_year if seat in home_of]
-    unplaced = [home for home in homes if home not in places and not home.endswith("直")]
-    rows = []
-    for row, place in zip(lower, places, strict=True):
-        stated = [each for each in row.levels if each.level in {congress.level, ""} and each.deputies != 0]
-        names, of_term = by_name[row.office.name], [least_in_term(each) for each in stated]
-        is_named = [each.reported for each in stated] == [names.this_year]
-        counted = names.in_term if of_term == [len(names.in_term)] else names.returned
-        beyond = {*in_term} - counted if of_term == [len(counted)] else set()
-        heard = homes.count(place) * is_named
-        others = sum(not home or place in home or place not in home_of.values() for home in unplaced)
-        placed = frozenset(seat for seat in beyond if home_of.get(seat) == place)
-        perhaps = (homes.count(place) - heard + others) * bool(stated)
-        rows.append(replace(row, heard_here=heard, heard_here_in_term=placed, perhaps_here=perhaps))
-    return tuple(rows)
-
-
-def _homes(congress: Congress, own: OwnYear) -> dict[Seat, str]:
-    """Return the town, else the delegation, of each of the congress's own deputies. It is empty where not known."""
-    seats = Mandate.objects.filter(pk__in=own.roster.seats, level=congress.level)
-    homes = seats.values_list("deputy", detail_in_term("township"), "group__name")
-    return {(deputy, congress.level): home_name(town, group) for deputy, town, group in homes}
-
-
-def _places_without_seats(congress: Congress, offices: Sequence[Congress], homes: Collection[str]) -> set[str]:
-    """Return the offices' places that are nobody's home, if every home is such a place or one like 县直."""
-    places = {short_name(place_of(office.name, congress)) for office in offices}
-    towns = {home for home in homes if not home.endswith("直")}
-    return places - towns if towns and towns <= places else set()
-
-
-def _with_no_deputies(contents: Contents, level: str) -> Contents:
-    """Read a blank number of that level's deputies as 0, unless the return shows that any of them reported."""
-    is_listed = level in {row.level for row in contents.named} | {total.level for total in contents.unnamed}
-
-    def is_empty(row: LevelFigures) -> bool:
-        has_heard = is_listed or row.orally or row.in_writing or least_in_term(row)
-        return row.level == level and row.deputies is None and not has_heard
-
-    return replace(
-        contents, levels=tuple(replace(row, deputies=0) if is_empty(row) else row for row in contents.levels)
-    )
+def _own_rows_stated_before(congress: Congress, year: int, levels_below: Collection[str]) -> list[Row]:
+    """Return the congress's own rows of the term's earlier years for which it typed figures, and so no names."""
+    typed = StatedFigures.objects.filter(congress=congress, year__in=years_before(congress.pk, year))
+    years = [own_year(congress, earlier, levels_below) for earlier in typed.values_list("year", flat=True)]
+    return [row for own in years for row in own_rows(own) if row.figures.reported]
 
 
 def _asked(congress: Congress, office: Congress, in_use: Collection[str]) -> list[str]:
     """Return those of the levels in use of which the office has deputies. A street has none of its own."""
     own = () if is_working_committee(office.name) else (office.level, Level.TOWN.value)
     return [level for level in dict.fromkeys((congress.level, *own)) if level in in_use]
-
-
-def _of_no_office(congress: Congress, own: OwnYear, lower: Sequence[OfficeRow]) -> set[Seat]:
-    """Return the seats that the roster puts in no lower office, such as 县直, if the offices' totals leave them out."""
-    level, places = congress.level, [short_name(place_of(row.office.name, congress)) for row in lower]
-    seats = Mandate.objects.filter(pk__in=own.roster.seats, level=level)
-    homes = dict(seats.values_list("deputy", detail_in_term("township")))
-    outside = {(deputy, level) for deputy, home in homes.items() if not any(place in home for place in places)}
-    rows = [each for row in lower if row.contents for each in row.contents.levels or (LevelFigures(""),)]
-    listed = [row.deputies if row.level else None for row in rows if row.level in {level, ""}]
-    return outside if None not in listed and sum(filter(None, listed)) + len(outside) <= len(homes) else set()
-
-
-def _on_roster(own: OwnYear, confirmed: Collection[int]) -> tuple[dict[str, int], dict[str, int]]:
-    """Count by level the seats, and the persons who have reported in the term. `confirmed`: mandates in returns."""
-    roster = own.roster
-    heard = {*roster.heard_so_far, *own.reporters, *(seat for pk, seat in roster.seats.items() if pk in confirmed)}
-    seats = Counter(level for _deputy, level in {*roster.seats.values(), *own.reporters})
-    stated = {level: own.stated.get(f"{level}_deputies", seats[level]) for level in Level.values}
-    return stated, Counter(level for _deputy, level in heard)
 
 
 def _first_days(congress: Congress, year: int) -> dict[int, tuple[date, bool]]:
@@ -540,13 +320,6 @@ def _first_days(congress: Congress, year: int) -> dict[int, tuple[date, bool]]:
         if key not in firsts or (not parts and day < firsts[key][0]):
             firsts[key] = day, way != ReturnWay.FILE or bool(filled_on) or day != timezone.localdate(made_at)
     return {sender: first for (sender, _meetings), first in sorted(firsts.items(), key=lambda each: each[1])}
-
-
-def _listed_twice(stored: OfficeReturn) -> list[NamedResult]:
-    """Return all rows, without their results, of those whom the return lists more than once."""
-    names = Counter((row.level, row.name) for row in stored.contents.named)
-    rows = [row for row in stored.contents.named if names[row.level, row.name] > 1]
-    return [replace(without_result(row), office=stored.sender.name) for row in rows]
 
 
 def _least_share(plan: Plan | None) -> Fraction | None:
@@ -590,32 +363,3 @@ def as_read_by(reader: Membership, account: Account) -> Account:
 
     seen = replace(account, lower=tuple(map(without_own, account.lower)))
     return replace(seen, own=None, own_records=None) if _holds_own_result(reader, account.year) else seen
-
-
-def _without(
-    stored: OfficeReturn, repeated: Sequence[_Confirmed], unlisted: Sequence[_Confirmed], misspelt: Sequence[_Confirmed]
-) -> Contents:
-    """Leave out who counts in another return, and only the row of who is listed at the congress's own meeting."""
-    contents = stored.contents
-    if doubles := [each.row for each in misspelt if each.stored == stored.pk]:
-        contents = replace(contents, levels=without_rows(contents, doubles).levels)
-        unlisted = [*unlisted, *misspelt]
-    positions, rows_gone = ({each.at for each in rows if each.stored == stored.pk} for rows in (repeated, unlisted))
-    gone = Counter((contents.named[position].level, contents.named[position].delivery) for position in positions)
-
-    def less(figure: int | None, level: str, *ways: str) -> int | None:
-        return figure and max(figure - sum(gone[level, way] for way in ways or (ORAL, WRITTEN, "")), 0)
-
-    levels = tuple(
-        LevelFigures(
-            row.level,
-            deputies=less(row.deputies, row.level),
-            reported=less(row.reported, row.level),
-            orally=less(row.orally, row.level, ORAL),
-            in_writing=less(row.in_writing, row.level, WRITTEN),
-            reported_in_term=less(row.reported_in_term, row.level),
-        )
-        for row in contents.levels
-    )
-    named = tuple(result for position, result in enumerate(contents.named) if position not in positions | rows_gone)
-    return replace(contents, levels=levels, named=named)

@@ -12,9 +12,9 @@ from documents.forms.fields import DayField, NumberField
 from documents.forms.limits import LongTextField
 from evaluation.base.core.forms.doubts import question
 from evaluation.base.roster.states import Level
-from evaluation.outcomes.figures.county.adding import LevelRows, least_in_term, stated_sum
+from evaluation.outcomes.figures.county.adding import stated_sum
 from evaluation.outcomes.figures.county.offices import names_in
-from evaluation.outcomes.figures.county.stated import APART, NOBODY_REPORTED, OF_LEVEL, OF_OFFICE, as_stated
+from evaluation.outcomes.figures.county.stated import NOBODY_REPORTED, OF_LEVEL, OF_OFFICE, as_stated
 from evaluation.outcomes.figures.returns.checks import doubts_about
 from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures
 from evaluation.outcomes.figures.returns.forms import ask_for_reasons
@@ -29,7 +29,6 @@ _LABELS = {
     "deputies": _("Deputies in all"),
     "reported": _("Deputies who reported this year"),
     "reported_in_term": _("Deputies who reported this term"),
-    APART: _("Reported this term to this congress alone"),
 }
 
 
@@ -57,9 +56,8 @@ class StatedForm(forms.Form):
     """A field for each figure of the office's own return. Its cleaned data are the `figures` that were filled in.
 
     Each is the office's own share, to which the returns in `lower` are added. `usual_levels` are offered where the
-    records have no deputies. `summed`: the levels that the roster or the lower offices count. A figure for all of
-    them together is offered only where one is stored, so that it can be changed or cleared. `own_levels` are offered
-    whatever the plans cover.
+    records have no deputies. `summed`: the levels whose deputies and term the roster or the lower offices count.
+    `own_levels` are offered whatever the plans cover.
     """
 
     def __init__(
@@ -69,37 +67,23 @@ class StatedForm(forms.Form):
         recorded: Contents,
         stated: Mapping[str, int],
         usual_levels: Sequence[str],
-        summed: Mapping[str, LevelRows] | None = None,
+        summed: Sequence[str] = (),
         lower: Sequence[Contents] = (),
         own_levels: Sequence[str] = (),
     ) -> None:
         super().__init__(data, initial=dict(stated))
         self._shares: dict[str, tuple[int, int]] = {}  # field → the own share on record, and the lower offices' sum
-        self._recorded, self._summed = recorded, summed or {}
+        self._recorded = recorded
         rows = map(LevelFigures, usual_levels) if recorded.levels in NOBODY_REPORTED else recorded.levels
         self._rows = {row.level: LevelFigures(row.level) for row in as_stated(recorded, stated).levels if row.level}
-        self._rows |= {level: LevelFigures(level) for level, same in self._summed.items() if same.is_least}
         self._rows |= {row.level: row for row in rows}
-        self._rows |= {level: LevelFigures(level) for level in (*self._summed, *own_levels) if level not in self._rows}
+        self._rows |= {level: LevelFigures(level) for level in own_levels if level not in self._rows}
         for field in OF_OFFICE:
             self._add(field, field, getattr(recorded, field), stated_sum(getattr(each, field) for each in lower))
         for level, row in self._rows.items():
             below = [each for contents in lower for each in contents.levels if each.level == level]
-            same = self._summed.get(level)
-            for field in OF_LEVEL:
-                name = f"{level}_{field}"
-                if field == "reported" or not (same or below):
-                    self._add(name, field, getattr(row, field), stated_sum(each.reported for each in below))
-                    if field == "reported_in_term" and row.reported_in_term is None and row.known_in_term:
-                        least = gettext("at least %(figure)s") % {"figure": row.known_in_term}
-                        self.fields[name].help_text = gettext("On record: %s") % least
-                elif name in stated:
-                    self._add(name, field, None, None)
-                    self.fields[name].label = gettext("%s, with the lower offices") % _LABELS[field]
-                    self.fields[name].help_text = gettext("Stated earlier. Clear it to have it added up.")
-            if same:
-                in_term = sum(least_in_term(each) or 0 for each in below)
-                self._add(f"{level}_{APART}", APART, same.apart or None, in_term)
+            for field in ("reported",) if level in summed else OF_LEVEL:
+                self._add(f"{level}_{field}", field, getattr(row, field), stated_sum(each.reported for each in below))
 
     def _add(self, name: str, field: str, recorded: int | None, below: int | None) -> None:
         hint = gettext("Not counted here") if recorded is None else gettext("On record: %s") % recorded
@@ -118,7 +102,7 @@ class StatedForm(forms.Form):
         yield _("Meetings and problems"), [self[name] for name in OF_OFFICE]
         for level in self._rows:
             legend = gettext("Deputy (%(level)s)") % {"level": Level(level).label} if level else _("Level not stated")
-            yield legend, [self[name] for field in (*OF_LEVEL, APART) if (name := f"{level}_{field}") in self.fields]
+            yield legend, [self[name] for field in OF_LEVEL if (name := f"{level}_{field}") in self.fields]
 
     def _like_totals(self, figures: Mapping[str, int]) -> Iterator[str]:
         """Name each new figure that is nearer to the sum of all offices than to the office's own share."""
@@ -145,16 +129,6 @@ class StatedForm(forms.Form):
         if self.errors:
             return self.cleaned_data
         figures = {name: figure for name, figure in self.cleaned_data.items() if figure is not None}
-        for level, same in self._summed.items():
-            name, most = f"{level}_reported_in_term", figures.get(f"{level}_deputies", same.seats) or _LARGEST_FIGURE
-            if name in figures and not same.known <= figures[name] <= most:
-                few = gettext("%s are known to have reported already. Enter at least that many.") % same.known
-                many = gettext("There are only %s deputies. Enter at most that many.") % most
-                raise forms.ValidationError({name: few if figures[name] < same.known else many})
-            name = f"{level}_{APART}"
-            if figures.get(name, 0) > (room := max(most - self._shares.get(name, (0, 0))[1], 0)):
-                words = gettext("The lower offices' figures leave only %s deputies. Enter this congress's share alone.")
-                raise forms.ValidationError({name: words % room})
         doubts = [reason for _level, _field, reason in doubts_about(as_stated(self._recorded, figures))]
         question(self, [*self._like_totals(figures), *self._counted_twice(figures), *doubts])
         return {"figures": figures}

@@ -27,7 +27,7 @@ from evaluation.cycle.result.queries import public_results
 from evaluation.cycle.result.raised.gathering import everything_raised
 from evaluation.outcomes.figures.county.disclosure import Results, with_results
 from evaluation.outcomes.figures.county.seats import Roster, Seat, level_figures, roster_of
-from evaluation.outcomes.figures.county.stated import STATE_FIGURES, as_stated, figures_stated, with_earlier_totals
+from evaluation.outcomes.figures.county.stated import STATE_FIGURES, as_stated, figures_stated
 from evaluation.outcomes.figures.returns.contents import (
     ORAL,
     WRITTEN,
@@ -78,9 +78,9 @@ def plans_of_year(congress: Congress, year: int) -> QuerySet[Plan]:
 
 
 def own_year(
-    congress: Congress, year: int, below: Sequence[LevelFigures] = (), reader: Membership | None = None
+    congress: Congress, year: int, levels_below: Collection[str] = (), reader: Membership | None = None
 ) -> OwnYear:
-    """Gather the year. `below`: the levels that lower offices hear too, whose term is counted in the sum.
+    """Gather the year. `levels_below`: those that lower offices hear too, whose term is counted in the sum.
 
     `reader`: gets none of the year's imported results if their own is among them.
     """
@@ -93,7 +93,6 @@ def own_year(
     reporting = _who_reported(rated, meetings)
     roster = roster_of(congress, year, reporting)
     listed = {_person(about): _reporter_row(congress.name, about, days.get(about.pk)) for about in reporting}
-    levels_below = {row.level for row in below}
     imported = _imported(congress, year, levels_below, reader)
     imported = {seat: row for seat, row in imported.items() if seat not in listed}
     recorded = Contents(
@@ -108,9 +107,7 @@ def own_year(
     if imported:  # a list of reports does not say at how many meetings they were heard
         recorded = replace(recorded, meetings=None, voters=None)
     elif _met_off_the_record(plans, rated):
-        levels = tuple(
-            LevelFigures(row.level, row.deputies, known_in_term=row.known_in_term) for row in recorded.levels
-        )
+        levels = tuple(LevelFigures(row.level, row.deputies) for row in recorded.levels)
         recorded = replace(recorded, meetings=None, voters=None, levels=levels)
 
     published = set(results.filter(public_results()).values_list("pk", flat=True)) if rated else set()
@@ -120,10 +117,9 @@ def own_year(
         row = listed[_person(result.assessment)] = result_row(congress.name, result, days.get(result.assessment_id))
         (public if result.pk in published else private).append(row)
     seats = [(about.mandate.deputy_id, about.mandate.level) for about in reporting if about.mandate]
-    stated, reporters = figures_stated(congress, year), {seat: listed[seat] for seat in seats}
+    stated, reporters = figures_stated(congress, year), {seat: listed[seat] for seat in seats} | imported
     rating = [plan for plan in plans if any(result.assessment.plan_id == plan.pk for result in rated)]
     figures = as_stated(recorded, stated)
-    figures = figures if below else with_earlier_totals(congress, figures, stated)
     later = 0 if "problems_solved" in stated else later
     return OwnYear(figures, Results(public, private), recorded, stated, roster, reporters, rating, later)
 

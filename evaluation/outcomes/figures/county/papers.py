@@ -33,13 +33,12 @@ from evaluation.outcomes.figures.county.adding import (
 from evaluation.outcomes.figures.county.tables import (
     Figures,
     coverage_notes,
-    doubt_note,
+    deduction_of,
     figures_by_level,
     figures_of_row,
     gaps_in,
-    name_of_rest,
+    name_of_deduction,
     offices_under_share,
-    rest_of_roster,
     shares_unknown,
     summary_name,
     summary_workbook,
@@ -65,13 +64,13 @@ def report_of(account: Account) -> CountyReport:
     ]
     with in_chinese():
         figures = _year_sum(account, by_office)
-        rest = {key: str(count) for key, count in rest_of_roster(account).items()}
-        of_roster = [OfficeFiguresRow(office=name_of_rest(account), **rest)] if rest else []
+        deduction = deduction_of(account.by_level.values())
+        deducted = [_row(name_of_deduction(), deduction)] if deduction else []
         rows = (
             _row(name + "（未报送）" * (not row.contents), figures_of_row(account, row))
             for name, row in zip(names, account.rows, strict=True)
         )
-        offices = (*rows, *of_roster, _row("合计", total_of(account)))
+        offices = (*rows, *deducted, _row("合计", total_of(account)))
     return CountyReport(
         round=facts_of_office(congress, account.year),
         made_on=timezone.localdate(),
@@ -129,9 +128,6 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
     ungraded = sum(scale.deputies or 0 for scale in scales) - graded if graded else 0
     is_sized = all(each.deputies for each in account.results.totals)
     with_result = sum(scale.deputies or 0 for scale in scales) + withheld_in(leaving)
-    with_result += 0 if account.own else account.rated_here_too
-    earlier = {level: None for row in account.lower if not row.contents for level in +account.absent_from(row)}
-    lacks_own = not account.own and any(row.heard_here or row.perhaps_here for row in account.lower)
     return YearSum(
         received=len(account.lower) - len(account.missing),
         idle=sum(
@@ -162,17 +158,15 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         solved=_share(total.solved_rate, stated_by("solved_rate")),
         solved_in_all=figure("solved"),
         grades_left_out=max(ungraded, disclosure.grades_left_out),
-        year_share=None if lacks_own else _share_of_deputies(total.year_share, account, account.share_levels),
+        year_share=_share_of_deputies(total.year_share, account, account.share_levels),
         least_share=share_words(account.least_share) if account.least_share else "",
         coverage_note="".join([*gaps_in(account), *coverage_notes(account)]),
         is_least=total.is_least,
-        by_roster=any(same.seats for same in levels),
-        heard_earlier="、".join(_deputies_called(level, account.congress) for level in earlier),
+        by_roster=any(added.roster for added in levels),
         unit="人次" if account.counts_ratings else "名",
         share_of="、".join(_deputies_called(level, account.congress) for level in account.share_levels) or "代表",
         schemes=_schemes(account),
         shares_unknown=shares_unknown(account),
-        doubt_note=doubt_note(account),
         under_share=tuple(offices_under_share(account)),
         levels_missing=tuple(
             (name, _deputies_called(level, account.congress))
@@ -180,7 +174,6 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
             for level in (_levels_missing(row.contents) if row.contents else ())
         ),
         term_of=_term_of(account),
-        successors=records.roster.waiting if (records := account.own_records) else 0,
         without_result=max((total.reported or 0) - with_result, 0) if is_sized else 0,
     )
 
@@ -207,9 +200,7 @@ def _schemes(account: Account) -> tuple[str, ...]:
 
 
 def _is_complete(figures: Figures) -> bool:
-    return (
-        figures.coverage is not None and figures.coverage.part == figures.deputies and "coverage" not in figures.partial
-    )
+    return figures.coverage is not None and figures.coverage.part == figures.deputies
 
 
 def _deputies_called(level: str, congress: Congress) -> str:
@@ -221,11 +212,11 @@ def _share(rate: Rate | None, stated_by: int = 0) -> Share | None:
 
 
 def _share_of_deputies(rate: Rate | None, account: Account, levels: Sequence[str] = ()) -> Share | None:
-    """Tell how much of the base is the roster's. It gives none beside deputies without a level."""
+    """Return the share, and whether its base is the roster's."""
     share, by_level = _share(rate), account.by_level
-    if share is None or "" in by_level:
-        return share
-    seats = [same.seats for level, same in by_level.items() if not levels or level in levels]
+    if share is None:
+        return None
+    seats = [added.roster is not None for level, added in by_level.items() if not levels or level in levels]
     return replace(share, by_roster=any(seats), all_by_roster=all(seats))
 
 

@@ -5,15 +5,15 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from documents.tables import Sheet, Value
 from evaluation.base.core.drawings import patterns_of
 from evaluation.base.core.rounding import percent_text
 from evaluation.base.core.wording import join_words
-from evaluation.base.roster.models import Deputy, Membership
-from evaluation.base.roster.requests import MemberRequest
-from evaluation.base.roster.states import Role
+from evaluation.base.roster.models import Congress, Membership
+from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Stage
@@ -22,16 +22,17 @@ from evaluation.outcomes.figures.county import tables
 from evaluation.outcomes.figures.county.account import Account, OfficeRow, account_of, as_read_by
 from evaluation.outcomes.figures.county.adding import better_share
 from evaluation.outcomes.figures.county.left_out import withheld_note
+from evaluation.outcomes.figures.county.questions import Question, questions_about
 from evaluation.outcomes.figures.models import ReturnedDeputy
 from evaluation.outcomes.figures.returns.contents import Scale, UnnamedTotal
 
 READERS_OF_RETURNS = (Role.ORGANISER, Role.PRESIDIUM)  # as of a private result
-_MOST_NAMED = 10
 
 
-def sum_asked(request: MemberRequest, year: int) -> "SumPage":
-    """Return the sum as its reader sees it. `?afresh=yes`: no earlier download was passed on."""
-    return SumPage(request.membership, year, is_afresh=request.GET.get("afresh") == "yes")
+def year_address(congress: Congress, year: int | None = None) -> str:
+    """Return the address of a town's own return, or of the sum of a congress above the towns."""
+    page = "own_return" if congress.level == Level.TOWN else "subordinates"
+    return reverse(page, query={"year": year} if year else None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,12 +63,10 @@ def _shown(sheet: Sheet, offices: Sequence[OfficeRow] = ()) -> ShownTable:
 class SumPage:
     reader: Membership
     year: int
-    is_afresh: bool = False  # the clerk says that no earlier download was passed on
 
     @cached_property
     def _whole(self) -> Account:
-        account = account_of(self.reader.congress, self.year, self.reader)
-        return account.afresh() if self.is_afresh else account
+        return account_of(self.reader.congress, self.year, self.reader)
 
     @cached_property
     def account(self) -> Account:
@@ -75,8 +74,8 @@ class SumPage:
 
     @property
     def query(self) -> str:
-        """The query for its files, which then hold what the page shows."""
-        return f"?year={self.year}{'&afresh=yes' if self.is_afresh else ''}"
+        """The query for the files of this year."""
+        return f"?year={self.year}"
 
     @property
     def lacks_own(self) -> bool:
@@ -111,22 +110,17 @@ class SumPage:
     @property
     def notes(self) -> list[str]:
         notes = [*tables.gaps_in(self.account), *tables.coverage_notes(self.account), tables.solved_note(self.account)]
-        return [note for note in (*notes, self._unplaced) if note]
+        return [note for note in (*notes, self._repeated) if note]
 
     @property
-    def _unplaced(self) -> str:
-        """Name the deputies for want of whose town the roster gives no office its number of deputies."""
-        if not (self.account.unplaced and tables.shares_unknown(self.account)):
-            return ""
-        names = [deputy.distinct_name for deputy in Deputy.objects.filter(pk__in=self.account.unplaced)]
-        words = _("The roster gives no town for %s. Once it places everybody, it fills in an office's blank total.")
-        return words % (join_words(names[:_MOST_NAMED]) + "…" * (len(names) > _MOST_NAMED))
+    def _repeated(self) -> str:
+        """Name the deputies whom the deduction takes off."""
+        names = [person.name for added in self.account.by_level.values() for _row, person in added.repeats]
+        return _("In several rows, and counted once: %s.") % join_words(list(dict.fromkeys(names))) if names else ""
 
-    @property
-    def may_overlap(self) -> bool:
-        """Whether the reader can make an “at least” exact."""
-        is_clerk = self.reader.role == Role.ORGANISER and not self.lacks_own
-        return is_clerk and any(same.may_overlap for same in self.account.by_level.values())
+    @cached_property
+    def questions(self) -> list[Question]:
+        return questions_about(self.account)
 
     @property
     def may_confirm_again(self) -> bool:
@@ -141,6 +135,10 @@ class SumPage:
     @property
     def levels(self) -> ShownTable:
         return _shown(tables.levels_table(self.account))
+
+    @property
+    def tables_of_levels(self) -> list[ShownTable]:
+        return [_shown(sheet) for sheet in tables.tables_of_levels(self.account)]
 
     @property
     def withheld(self) -> ShownTable | None:
@@ -164,16 +162,15 @@ class SumPage:
     def coverage_chart(self) -> dict[str, Any] | None:
         account = self.account
         by_office = [(tables.office_name(account, row), tables.figures_of_row(account, row)) for row in account.rows]
-        rates = [(name, figures, rate) for name, figures in by_office if (rate := figures.coverage)]
-        is_least = any(figures.is_least for _name, figures, _rate in rates)
+        rates = [(name, rate) for name, figures in by_office if (rate := figures.coverage)]
         chart = {
             "title": _("Coverage this term"),
             "head": _("Reporting office"),
-            "series": [_("Reported this term"), _("Not known to have reported") if is_least else _("Still to report")],
+            "series": [_("Reported this term"), _("Still to report")],
             "whole": True,
             "patterns": ["g1", "sand"],
-            "rows": [(name, [rate.part, rate.whole - rate.part]) for name, _figures, rate in rates],
-            "values": [figures.marked("coverage", f"{rate.part}/{rate.whole}") for _name, figures, rate in rates],
+            "rows": [(name, [rate.part, rate.whole - rate.part]) for name, rate in rates],
+            "values": [f"{rate.part}/{rate.whole}" for _name, rate in rates],
         }
         return chart if rates else None
 

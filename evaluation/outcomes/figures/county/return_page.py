@@ -28,7 +28,7 @@ from evaluation.outcomes.figures.county.left_out import withheld_note
 from evaluation.outcomes.figures.county.own_year import plans_of_year
 from evaluation.outcomes.figures.county.sent import keep_trace, traces_of
 from evaluation.outcomes.figures.county.stated import OF_OFFICE, STATE_FIGURES
-from evaluation.outcomes.figures.county.tables import gaps_in, known_parts, term_note
+from evaluation.outcomes.figures.county.tables import gaps_in, known_parts, term_notes
 from evaluation.outcomes.figures.county.traces import Trace
 from evaluation.outcomes.figures.models import OfficeReturn, ReturnWay
 from evaluation.outcomes.figures.returns.checks import conflicts_in, lists_somebody_twice
@@ -108,24 +108,26 @@ class ReturnPage:
     @property
     def notes(self) -> list[str]:
         """Why the term is left blank, and what the results leave out."""
-        blank = _("The exact figure is not known, so it is left blank.")
-        notes = [
-            term_note(level, same, self.account.congress) + blank
-            for level, same in self.account.by_level.items()
-            if same.is_least
-        ]
+        notes = list(term_notes(self.account))
+        if any(added.is_least for added in self.account.by_level.values()):
+            notes.append(_("The exact figure is not known, so it is left blank."))
         notes += known_parts(self.account)
         if (own := self.account.own) and not self.account.lower and (count := own.with_two_seats):
             notes.append(_("Deputies of two levels, who are counted at one of them only: %s.") % count)
         if own and self.leaving.contents.problems_solved and (count := own.solved_later):
             notes.append(_("Resolved problems include %s that were finished after being carried over.") % count)
-        if self.account.listed_again and lists_somebody_twice(self.leaving.contents):
+        if self._lists_a_deputy_twice:
             notes.append(_("A deputy who reported twice has two rows in part three, and counts once in part two."))
         if any(row.uncounted for row in self.leaving.contents.named):
             notes.append(_("In part three, 参评人数 beyond a row's votes are those who cast none or an invalid one."))
         if len(totals := self.leaving.contents.unnamed) > 1 and not all(total.level for total in totals):
             notes.append(_("In part four, 不分层级 holds deputies of several levels, who are in no other row."))
         return [*notes, *filter(None, [withheld_note(self.account, with_names=self.names == _RESULTS)])]
+
+    @property
+    def _lists_a_deputy_twice(self) -> bool:
+        has_repeats = self.account.counts_ratings or any(added.repeats for added in self.account.by_level.values())
+        return has_repeats and lists_somebody_twice(self.leaving.contents)
 
     @property
     def checksum(self) -> str:
@@ -138,8 +140,7 @@ class ReturnPage:
         return of_results[0] if of_results else scale_of_year(self.account.congress, self.account.year)
 
     def _query(self, names: str) -> str:
-        afresh = "&afresh=yes" if self.request.GET.get("afresh") == "yes" else ""
-        return f"year={self.account.year}&names={names}{afresh}"
+        return f"year={self.account.year}&names={names}"
 
     @property
     def query(self) -> str:
@@ -182,25 +183,24 @@ class ReturnPage:
     def has_unknown(self) -> bool:
         """Whether the office's own figures have a gap that it could fill."""
         figures = self.account.own.figures if self.account.own and not self.account.lower else None
-        is_least = any(same.is_least for same in self.account.by_level.values())
-        if figures is None or is_least:
-            return is_least
+        if figures is None:
+            return False
         of_levels = [figure for row in figures.levels for figure in astuple(row)]
         return None in (*(getattr(figures, field) for field in OF_OFFICE), *of_levels)
 
     def stated_form(self, data: QueryDict | None) -> StatedForm | None:
         """Return the form, unless the reader may not use it or the congress only adds up its lower offices."""
         own, congress = self.account.own, self.account.congress
-        if (records := self.account.own_records) and (self.has_unknown or records.stated):
+        if (records := self.account.own_records) and records.stated:
             own = records
         if not (own and own.recorded and STATE_FIGURES.role_may(self.request.membership)):
             return None
         usual = dict.fromkeys([*levels_above(congress)[:1], deputies_level(congress).value])
-        by_level = self.account.by_level if self.account.lower else {}
-        summed = {level: same for level, same in by_level.items() if same.seats or same.is_least}
+        summed = [level for level, added in self.account.by_level.items() if added.roster or not added.rows[0].is_own]
         lower = [row.contents for row in self.account.lower if row.contents]
         seated = {deputies_level(congress).value, *(level for _deputy, level in own.roster.seats.values())}
         seated |= set(usual) if congress.level == Level.TOWN else set()  # the county asks for its deputies, even if 0
+        offered = set(self.account.roster) if self.account.lower else seated
         return StatedForm(
             data,
             recorded=own.recorded,
@@ -208,7 +208,7 @@ class ReturnPage:
             usual_levels=list(usual),
             summed=summed,
             lower=lower,
-            own_levels=() if self.account.lower else [level for level in Level.values if level in seated],
+            own_levels=[level for level in Level.values if level in offered],
         )
 
     @property

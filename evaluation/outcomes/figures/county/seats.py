@@ -17,7 +17,6 @@ from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Delivery
 from evaluation.cycle.result.held_reports import held_reports
-from evaluation.outcomes.figures.models import ReturnedDeputy
 from evaluation.outcomes.figures.returns.contents import LevelFigures
 
 Seat = tuple[int, str]  # a deputy's key and a level: the same in both terms of a year in which they change
@@ -30,10 +29,6 @@ class Roster:
     seats: Mapping[int, Seat] = field(default_factory=dict)
     heard_so_far: frozenset[Seat] = frozenset()  # by the congress's own plans or its roster, up to the year
     knows_earlier_years: bool = False
-    heard_here: frozenset[Seat] = frozenset()  # of `heard_so_far`, by its own plans
-    left: int = 0  # of `seats`: have left since they reported this year
-    waiting: int = 0  # their successors, who are not among `seats` until they report
-    heard_earlier: frozenset[Seat] = frozenset()  # of `heard_so_far`, by the roster's list of earlier years
 
 
 def level_figures(
@@ -66,27 +61,24 @@ def level_figures(
         ways = Counter(about.delivery for about in reporting if (about.mandate.level if about.mandate else "") == level)
         deputies: int | None = seated_by_level[level]
         in_term: int | None = heard_by_level[level]
-        others, known = sum(seat[1] == level for seat in imported), 0
+        others = sum(seat[1] == level for seat in imported)
         if not (ways or others) and (not deputies or level in below):
             continue  # the congress has no such deputies, or leaves them all to its lower offices
         if not deputies or level in below:
             deputies = in_term = None
         elif in_term != deputies and not knows_who_is_left:
-            in_term, known = None, heard_by_level[level]
+            in_term = None
         orally, in_writing = (None, None) if others else (ways[Delivery.ORAL], ways[Delivery.WRITTEN])
-        rows.append(LevelFigures(level, deputies, ways.total() + others, orally, in_writing, in_term, known))
+        rows.append(LevelFigures(level, deputies, ways.total() + others, orally, in_writing, in_term))
     return tuple(rows) or (LevelFigures("", reported=0),)
 
 
 def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = ()) -> Roster:
-    """Return the year's seats. Who has left since reporting in it, here or below, keeps the seat from a successor."""
+    """Return the year's seats. Who has left since reporting in it keeps the seat from a successor."""
     term = term_of_year(congress.pk, year)
     if term is None:
         return Roster()
-    returned = ReturnedDeputy.objects.filter(
-        office_return__congress=congress, office_return__year=year, office_return__replaced_at=None
-    )
-    reported = Q(pk__in=returned.values("mandate")) | Q(pk__in=[about.mandate_id for about in reporting])
+    reported = Q(pk__in=[about.mandate_id for about in reporting])
     serves = seated(counting_day(term, year))
     mandates = Mandate.objects.filter(serves | reported, term=term)
     facts = {"serves": serves, "has_reported": reported, "town": detail_in_term("township")}
@@ -98,17 +90,12 @@ def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = (
     mandates = mandates.exclude(pk__in=successors)
     held_here = held_reports().filter(mandate__in=mandates).order_by("-report_year")
     first_year = dict(held_here.values_list("mandate", "report_year"))
-    on_roster = list(PriorReport.objects.filter(mandate__in=mandates, year__lte=year).values_list("mandate", "year"))
-    here = {pk for pk, first in first_year.items() if first <= year}
-    heard = here | {pk for pk, _year in on_roster}
+    imported = PriorReport.objects.filter(mandate__in=mandates, year__lte=year).values_list("mandate", flat=True)
+    heard = {pk for pk, first in first_year.items() if first <= year} | set(imported)
     return Roster(
         seats=seat_of,
         heard_so_far=frozenset(seat_of[pk] for pk in heard),
         knows_earlier_years=knows_the_term(term, first_year.values(), year),
-        heard_here=frozenset(seat_of[pk] for pk in here),
-        left=len(left),
-        waiting=len(successors),
-        heard_earlier=frozenset(seat_of[pk] for pk, heard_in in on_roster if heard_in < year),
     )
 
 

@@ -7,14 +7,12 @@ from evaluation.base.core.transitions import Logged, Transition, action
 from evaluation.base.core.undoing.way_back import REPEAT
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.relations import staff
-from evaluation.base.roster.seats.terms import years_before
 from evaluation.base.roster.states import Level, Role
 from evaluation.outcomes.figures.models import StatedFigures
 from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures
 
 OF_OFFICE = ("meetings", "voters", "problems_raised", "problems_solved")
 OF_LEVEL = ("deputies", "reported", "reported_in_term")  # stated under keys such as town_deputies
-APART = "heard_apart"  # of a level that lower offices hear too: have reported in the term, and no office counts them
 NOBODY_REPORTED = (LevelFigures("", reported=0),), (LevelFigures(""),)  # the rows of a year without deputies
 
 STATE_FIGURES = Transition(
@@ -31,17 +29,6 @@ def state_figures(*, congress: Congress, year: int, figures: Mapping[str, int], 
 
 def figures_stated(congress: Congress, year: int) -> dict[str, int]:
     return StatedFigures.objects.filter(congress=congress, year=year).values_list("figures", flat=True).first() or {}
-
-
-def with_earlier_totals(congress: Congress, figures: Contents, stated: Mapping[str, int]) -> Contents:
-    """Give each level whose term the office has not stated this year the most that it stated earlier in the term."""
-    earlier = StatedFigures.objects.filter(congress=congress, year__in=years_before(congress.pk, figures.year))
-    levels = []
-    for row in figures.levels:
-        key = f"{row.level}_reported_in_term"
-        known = 0 if key in stated else max([row.known_in_term, *(each.figures.get(key, 0) for each in earlier)])
-        levels.append(replace(row, known_in_term=known))
-    return replace(figures, levels=tuple(levels))
 
 
 def as_stated(recorded: Contents, stated: Mapping[str, int]) -> Contents:

@@ -15,39 +15,29 @@ from documents.tables import Sheet, Value
 from evaluation.base.core.rounding import figure_text, percent_text
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.lower_offices import place_of
-from evaluation.base.roster.models import Congress
 from evaluation.base.roster.states import Level
 from evaluation.cycle.plan.ballots.words import share_words
 from evaluation.cycle.plan.parties import level_label
 from evaluation.outcomes.figures.county.account import Account, OfficeRow
 from evaluation.outcomes.figures.county.adding import (
     LEVEL_FIELDS,
-    PERSONS,
-    SETTLED,
-    STATED,
-    LevelRows,
+    OF_THE_YEAR,
+    LevelSum,
     Rate,
+    Row,
     better_grades,
     better_share,
-    is_term_open,
-    least_in_term,
-    level_figure,
     levels_unknown,
     office_figures,
     rate_of,
     results_by_scale,
-    rows_for,
-    share_of_all,
     stated_sum,
     withheld_in,
 )
 from evaluation.outcomes.figures.county.disclosure import without_false_zeros
 from evaluation.outcomes.figures.county.left_out import withheld_note
 from evaluation.outcomes.figures.returns import columns
-from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures, Scale, UnnamedTotal
-from evaluation.outcomes.figures.returns.own_deputies import offices_in_doubt
-
-_OF_TERM = frozenset({"in_term", "coverage"})
+from evaluation.outcomes.figures.returns.contents import Contents, Scale, UnnamedTotal
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,14 +57,14 @@ class Figures:
     solved_rate: Rate | None
     partial: frozenset[str] = frozenset()  # those of the above to which not every office or level gave its figure
     year_share: Rate | None = None  # of the deputies, who reported this year
-    is_least: bool = False  # more may have reported in the term
+    is_least: bool = False  # more than `in_term` may have reported, so there is no `coverage`
     deputies_of: str = ""  # the only level that `deputies` counts, where those of others have reported too
 
     def marked(self, name: str, shown: Value = None) -> Value:
         """The figure, or `shown` in its place, as a rate needs; with * if it is partial."""
         figure = getattr(self, name)
         value = shown if isinstance(figure, Rate) or shown is not None else figure
-        if value is not None and self.is_least and name in _OF_TERM:
+        if value is not None and self.is_least and name == "in_term":
             value = _at_least(value)
         if value is not None and name == "deputies" and self.deputies_of:
             value = f"{columns.LEVEL_WORDS[self.deputies_of]}{value}"
@@ -85,46 +75,39 @@ def _at_least(figure: Value) -> str:
     return _("at least %(figure)s") % {"figure": figure}
 
 
-def figures_of(returns: Sequence[Contents], own: str = "") -> Figures:
-    """Add the returns up. `own`: the congress whose own meetings are among them."""
-    return _figures(returns, [row for contents in returns for row in contents.levels or (LevelFigures(""),)], own)
-
-
 def figures_of_row(account: Account, row: OfficeRow) -> Figures:
-    """The congress's own meetings have no deputies of their own: those belong to the towns."""
-    figures = figures_of([row.contents] if row.contents else [])
-    figures = _with_share_asked(account, figures, row.contents.levels if row.contents else ())
-    figures = _with_heard_here(account, row, figures)
-    if absent := sum(account.absent_from(row).values()):
-        figures = replace(figures, in_term=(figures.in_term or 0) + absent, is_least=True)
-    is_own = bool(account.lower) and row.office == account.congress
-    return replace(figures, deputies=None, in_term=None, coverage=None, year_share=None) if is_own else figures
+    """Return what one office states. The congress's own meetings have no deputies of their own."""
+    levels = {each.level: LevelSum((each,)) for each in row.level_rows}
+    figures = _with_share_asked(account, _figures([row.contents] if row.contents else [], levels.values()), levels)
+    return _of_the_year(figures) if account.lower and row.office == account.congress else figures
 
 
-def _with_heard_here(account: Account, row: OfficeRow, figures: Figures) -> Figures:
-    """Count the office's deputies whom the congress heard. There is no share where it turns on who they were."""
-    if further := len(row.heard_here_in_term):
-        in_term = (figures.in_term or 0) + further
-        figures = replace(
-            figures, in_term=in_term, coverage=figures.coverage and rate_of([(in_term, figures.deputies)])
-        )
-    if not ((share := figures.year_share) and _is_share_of_own_level(account)):
-        return figures
-    part = min(share.part + row.heard_here, share.whole)
-    is_open = part < (account.least_share or 0) * share.whole <= part + row.perhaps_here
-    return replace(figures, year_share=None if is_open else Rate(part, share.whole))
+def _of_the_year(figures: Figures) -> Figures:
+    return replace(figures, deputies=None, in_term=None, coverage=None, year_share=None)
 
 
-def _is_share_of_own_level(account: Account) -> bool:
-    return not account.share_levels or account.congress.level in account.share_levels
+def total_of(account: Account) -> Figures:
+    """Return the 合计, which is the same in every table and paper."""
+    figures = _figures(account.returns, account.by_level.values(), account.congress.name)
+    return _with_share_asked(account, figures, account.by_level)
 
 
-def _with_share_asked(account: Account, figures: Figures, rows: Sequence[LevelFigures]) -> Figures:
+def deduction_of(levels: Collection[LevelSum]) -> Figures | None:
+    """Return the line that takes off the deputies who stand in several rows, if there are any."""
+    figures = {field: stated_sum(part for each in levels for part in each.deduction(field)) for field in OF_THE_YEAR}
+    return replace(_figures([], []), **figures) if figures["reported"] else None  # type: ignore[arg-type]  # counts
+
+
+def name_of_deduction() -> str:
+    return _("Less: deputies in several rows")
+
+
+def _with_share_asked(account: Account, figures: Figures, levels: Mapping[str, LevelSum]) -> Figures:
     """Count this year's share among the deputies whom the plan is about."""
-    if not (levels := account.share_levels):
+    if not account.share_levels:
         return figures
-    pairs = [(level_figure(row, "reported"), row.deputies) for row in rows if row.level in levels]
-    return replace(figures, year_share=share_of_all(pairs) if all(row.level for row in rows) else None)
+    asked = [each for level, each in levels.items() if level in account.share_levels]
+    return replace(figures, year_share=None if "" in levels else _figures([], asked).year_share)
 
 
 def _of_share_levels(account: Account, words: str) -> str:
@@ -133,128 +116,70 @@ def _of_share_levels(account: Account, words: str) -> str:
     return f"{deputies}：{words}" if levels else words
 
 
-def _counts_without_level(account: Account) -> bool:
-    """Whether an office's deputies include some of the roster's, without saying how many."""
-    rows = [each for row in account.lower if row.contents for each in row.contents.levels]
-    return any((each.deputies or least_in_term(each)) and not each.level for each in rows)
-
-
-def total_of(account: Account) -> Figures:
-    """Return the 合计, which is the same in every table and paper."""
-    of_levels = 0
-    if _counts_without_level(account):
-        of_levels = sum(row.deputies or 0 for same in account.by_level.values() for row in same.counted)
-        account = replace(account, seats=0, seats_above={}, heard={})
-    levels = account.by_level.values()
-    figures = _of_levels(account.returns, levels, account.congress.name)
-    if "deputies" in figures.partial:  # no fewer than its levels have
-        figures = replace(figures, deputies=max(figures.deputies or 0, of_levels) or None)
-    return _with_share_asked(account, figures, [row for same in levels for row in same.counted])
-
-
-def _of_levels(returns: Sequence[Contents], levels: Collection[LevelRows], own: str = "") -> Figures:
-    figures = _figures(returns, [row for same in levels for row in same.counted], own)
-    partial = figures.partial | _OF_TERM if any(same.has_blank for same in levels) else figures.partial
-    return replace(figures, partial=partial, is_least=figures.is_least or any(same.is_least for same in levels))
-
-
-def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str = "") -> Figures:
+def _figures(returns: Sequence[Contents], levels: Collection[LevelSum], own: str = "") -> Figures:
+    """Add the returns and their levels up. `own`: the congress whose own meetings are among them."""
+    of_levels = {field: [part for each in levels for part in each.addends(field)] for field in LEVEL_FIELDS}
     counts: dict[str, list[int | None]] = {
         "meetings": office_figures(returns, "meetings", own),
         "voters": office_figures(returns, "voters", own),
-        **{name.removeprefix("reported_"): [level_figure(row, name) for row in rows] for name in LEVEL_FIELDS},
+        **{field.removeprefix("reported_"): parts for field, parts in of_levels.items()},
         "raised": office_figures(returns, "problems_raised", own),
         "solved": office_figures(returns, "problems_solved", own),
     }
     with_problems = [each for each in returns if office_figures([each], "problems_raised", own)]
     solved = [(each.problems_solved, each.problems_raised) for each in with_problems]
     partial = {name for name, figures in counts.items() if None in figures}
-    if "in_term" in partial:
-        partial.add("coverage")
-    if is_least := any(map(is_term_open, rows)):
-        counts["in_term"] = [
-            least_in_term(row) if is_term_open(row) else stated
-            for row, stated in zip(rows, counts["in_term"], strict=True)
-        ]
     if any(None in pair for pair in solved):
         partial.add("solved_rate")
     sums = {name: stated_sum(figures) for name, figures in counts.items()}
     if sums["reported"] and not (sums["orally"] or sums["in_writing"]):  # known only of levels where nobody reported
         sums |= {"orally": None, "in_writing": None}
-    sized = {row.level for row in rows if row.deputies}
-    is_of_one = len(sized) == 1 and any(row.reported and row.deputies is None for row in rows if row.level not in sized)
+
+    def share_of_deputies(name: str) -> Rate | None:
+        return None if partial & {name, "deputies"} else rate_of([(sums[name], sums["deputies"])])
+
+    is_least = any(each.is_least for each in levels)
     return Figures(
         **sums,
-        deputies_of=min(sized) if is_of_one else "",
-        coverage=None if "deputies" in partial else rate_of([(sums["in_term"], sums["deputies"])]),
+        deputies_of=_only_level_sized(levels),
+        coverage=None if is_least else share_of_deputies("in_term"),
         solved_rate=rate_of(solved),
-        year_share=share_of_all(list(zip(counts["reported"], counts["deputies"], strict=True))),
+        year_share=share_of_deputies("reported"),
         partial=frozenset(partial),
         is_least=is_least,
     )
 
 
+def _only_level_sized(levels: Collection[LevelSum]) -> str:
+    """Return the one level whose number of deputies is known, if deputies of other levels have reported too."""
+    sized = [each for each in levels if any(each.addends("deputies"))]
+    have_others_reported = any(any(each.addends("reported")) for each in levels if each not in sized)
+    return sized[0].rows[0].level if len(sized) == 1 and have_others_reported else ""
+
+
 def figures_by_level(account: Account) -> dict[str, Figures]:
-    """The highest level first, and those without a level last."""
+    """Return each level's sum: the highest level first, and those without a level last."""
     by_level = account.by_level
-    figures = {level: _of_levels([], [by_level[level]]) for level in (*Level.values, "") if level in by_level}
-    if _counts_without_level(account):  # any of those may be of any level
+    figures = {level: _figures([], [by_level[level]]) for level in (*Level.values, "") if level in by_level}
+    if "" in figures and figures[""].reported:  # any of those may be of any level
         figures |= {key: replace(each, partial=each.partial | {"reported"}) for key, each in figures.items() if key}
     return figures
 
 
-def term_note(level: str, same: LevelRows, congress: Congress | None = None) -> str:
-    """Say how one level's term is counted, and why it is only a least figure."""
-    words = {
-        PERSONS: _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, counted by name."),
-        STATED: _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, as the offices state."),
-        SETTLED: _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, as this congress states."),
-    }.get(same.basis, _("%(level)s: %(seats)s on the roster; %(heard)s reported this year alone."))
-    if not same.seats:
-        words = _("%(level)s: %(heard)s reported this term.")
-    heard = _at_least(same.in_term) if same.is_least else same.in_term
-    said = words % {
-        "level": level_label(level, congress) if congress else Level(level).label,
-        "seats": same.seats,
-        "heard": heard,
-    }
-    said += _("That includes %s who reported to this congress alone.") % same.apart * bool(same.apart)
-    said += _("Those whom this congress heard may not all be among them.") * same.may_overlap
-    return said + _("Of an office that left the term blank, only known reports are counted.") * (
-        same.has_blank and bool(same.seats)
-    )
-
-
-def _seat_notes(account: Account) -> Iterator[str]:
-    """Say where the roster's number of deputies is not the one that a reader would expect."""
-    if account.own_records and (roster := account.own_records.roster).left:
-        said = _("The deputies include %s who left after reporting this year.") % roster.left
-        yield said + _("Successors who have not reported, and are left out: %s.") % roster.waiting * bool(
-            roster.waiting
-        )
-    if names := "、".join(office_name(account, row) for row in account.lower if row.office.name in account.recounted):
-        yield _("Deputies of %s have left, so their figures follow the roster.") % names
-    if (over := -_beyond_rows(account)["deputies"]) > 0:
-        yield _("The offices state %s more deputies than the total has: it follows the roster.") % over
+def term_notes(account: Account) -> Iterator[str]:
+    """Say of each level on the roster that its deputies and its term are counted there, and not added up."""
+    for level, added in account.by_level.items():
+        if roster := added.roster:
+            text = _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, counted by name.")
+            heard = _at_least(roster.reported_in_term) if added.is_least else roster.reported_in_term
+            yield text % {"level": level_label(level, account.congress), "seats": roster.deputies, "heard": heard}
 
 
 def coverage_notes(account: Account) -> Iterator[str]:
-    """Say how the term is counted where the roster counts, and why the rows may not add up to their total."""
-    for level, same in account.by_level.items():
-        if (same.seats or same.is_least) and account.lower:
-            yield term_note(level, same, account.congress)
-    if account.lower:
-        yield from _seat_notes(account)
-    if _counts_without_level(account) and account.seats:
-        yield _("Some offices state no levels. Who has none is in no level's year; the total adds up the offices.")
+    """Say which totals are not the sum of their column."""
+    yield from term_notes(account)
     if count := sum(each.problems_solved or 0 for each in account.returns if each.problems_raised is None):
         yield _("Of those resolved, %s are from offices that state no total of problems. No rate counts them.") % count
-    if any(row.heard_here or row.heard_here_in_term for row in account.lower):
-        yield _("An office's term and share include its deputies who are known to have reported here instead.")
-    if account.own and account.heard_twice:
-        yield _("A deputy who reported at an own meeting and is also in a return counts once among those who reported.")
-    if count := account.rated_here_too:
-        yield _("Deputies who were also rated at this congress, and whose results from below are left out: %s.") % count
 
 
 def solved_note(account: Account) -> str:
@@ -266,33 +191,26 @@ def solved_note(account: Account) -> str:
     return words % {"whole": rate.whole, "part": rate.part, "share": percent_text(rate.part, rate.whole)}
 
 
-def doubt_note(account: Account) -> str:
-    """Say in a paper that figures by level depend on names that still wait."""
-    has_names = any(row.received and row.received.contents.named for row in account.lower)
-    offices = offices_in_doubt(account.congress, account.year) if has_names else ()
-    names = "、".join(office_name(account, row) for row in account.lower if row.office.name in offices)
-    return names and _("The lists of %s are not matched with the roster yet: figures by level are provisional.") % names
-
-
 def gaps_in(account: Account) -> list[str]:
     """Name each office with the figures that it left out, and that the sum therefore lacks."""
-    by_level = account.by_level
     offices: dict[str, list[str]] = defaultdict(list)
     for row in account.lower:
-        if row.contents and (left_out := "、".join(_left_out(row.contents, by_level))):
+        if row.contents and (left_out := "、".join(_left_out(account, row.contents, row.level_rows))):
             offices[left_out].append(office_name(account, row))
     words = _("%(office)s did not state: %(figures)s.")
     return [words % {"office": "、".join(names), "figures": left_out} for left_out, names in offices.items()]
 
 
-def _left_out(contents: Contents, by_level: Mapping[str, LevelRows]) -> Iterator[str]:
+def _left_out(account: Account, contents: Contents, level_rows: Sequence[Row]) -> Iterator[str]:
     """Name each blank figure once, with its levels unless it is blank at all of them."""
     yield from (column.words[0] for column in columns.OFFICE_FIGURES if getattr(contents, column.field) is None)
     unknown = levels_unknown(contents)
-    rows = [row for level in by_level if level not in unknown for row in rows_for(contents, level)]
+    rows = [row for row in level_rows if row.level not in unknown]
+    if any(account.by_level[row.level].overlaps_roster for row in rows):
+        yield columns.LEVEL.words[0]
     for column in (columns.DEPUTIES, columns.REPORTED, columns.IN_TERM):
-        blank = [row.level for row in rows if level_figure(row, column.field) is None]
-        if any(level_figure(row, column.field) is None for level in blank for row in by_level[level].rows):
+        needed = [row for row in rows if column is columns.REPORTED or row.level not in account.roster]
+        if blank := [row.level for row in needed if row.figure(column.field) is None]:
             yield column.words[0] + _levels_named(blank) * (len(blank) < len(rows))
     if unknown:
         yield f"各项数字{_levels_named(unknown)}"
@@ -307,9 +225,7 @@ def known_parts(account: Account) -> Iterator[str]:
     own = account.congress.name
     parts = {"": {each.words[0]: office_figures(account.returns, each.field, own) for each in columns.OFFICE_FIGURES}}
     for level, same in account.by_level.items():
-        parts[columns.LEVEL_WORDS[level]] = {
-            each.words[0]: [level_figure(row, each.field) for row in same.counted] for each in columns.LEVEL_FIGURES
-        }
+        parts[columns.LEVEL_WORDS[level]] = {each.words[0]: same.addends(each.field) for each in columns.LEVEL_FIGURES}
     for level, part in parts.items():
         known = [f"{word}{stated_sum(figures)}" for word, figures in part.items() if None in figures and any(figures)]
         if known and account.lower:
@@ -317,21 +233,13 @@ def known_parts(account: Account) -> Iterator[str]:
             yield (words % {"level": level, "figures": "，".join(known)}).lstrip(", ")
 
 
-def _year_share(account: Account, row: OfficeRow) -> Rate | None:
-    """Return the office's share of this year. Where nobody reported it is 0, of however many deputies."""
-    levels = account.share_levels
-    rows = [each for each in row.levels if each.deputies != 0 and (not levels or each.level in {*levels, ""})]
-    if (row.heard_here or row.perhaps_here) and _is_share_of_own_level(account):
-        return figures_of_row(account, row).year_share
-    return Rate(0, 1) if {each.reported for each in rows} == {0} else figures_of_row(account, row).year_share
-
-
 def offices_under_share(account: Account) -> list[str]:
     """Return the offices in which fewer reported this year than the plan asks for, each with its share."""
     least, under = account.least_share or 0, []
     for row in account.lower:
-        if (rate := _year_share(account, row)) and Fraction(rate.part, rate.whole) < least:
-            base = f"{rate.part}÷{rate.whole}＝" * bool(rate.part and _has_other_base(figures_of_row(account, row)))
+        figures = figures_of_row(account, row)
+        if (rate := figures.year_share) and Fraction(rate.part, rate.whole) < least:
+            base = f"{rate.part}÷{rate.whole}＝" * bool(rate.part and _has_other_base(figures))
             under.append(f"{office_name(account, row)}（{base}{percent_text(rate.part, rate.whole)}）")
     return under
 
@@ -341,7 +249,7 @@ def shares_unknown(account: Account) -> str:
     levels, names = account.share_levels, []
     for row in account.lower if account.least_share else ():
         asked = [each.deputies for each in row.levels if not levels or each.level in {*levels, ""}]
-        if any(count != 0 for count in asked) and not _year_share(account, row):
+        if any(count != 0 for count in asked) and not figures_of_row(account, row).year_share:
             names.append(office_name(account, row))
     return _("The figures of %s are not enough to give a share.") % "、".join(names) if names else ""
 
@@ -397,44 +305,14 @@ def _deputy_cells(figures: Figures) -> list[Value]:
     return [*counts, figures.marked("coverage", _percent(figures.coverage))]
 
 
-def _beyond_rows(account: Account) -> dict[str, int]:
-    """Return the total less its rows, of deputies and of those heard in the term."""
-    total, rows = total_of(account), [figures_of_row(account, row) for row in account.rows]
-    return {
-        key: (getattr(total, key) or 0) - sum(getattr(figures, key) or 0 for figures in rows)
-        for key in ("deputies", "in_term")
-    }
-
-
-def rest_of_roster(account: Account) -> dict[str, int]:
-    """Return the deputies, and those of them heard in the term, whom the total has from the roster and no row has."""
-    rest = _beyond_rows(account)
-    if 0 < rest["deputies"] < rest["in_term"]:  # some of those heard are the offices' deputies, and nobody knows which
-        del rest["in_term"]
-    return {key: count for key, count in rest.items() if count > 0}
-
-
-def name_of_rest(account: Account) -> str:
-    """Name the row of `rest_of_roster`, with the level of its deputies if they are all of one."""
-    stated = [each for row in account.lower for each in row.levels]
-    levels = []
-    for level, total in figures_by_level(account).items():
-        below = _figures([], [each for each in stated if each.level == level])
-        if (total.deputies or 0) > (below.deputies or 0) or (total.in_term or 0) > (below.in_term or 0):
-            levels.append(level)
-    if len(levels) == 1 and levels[0]:
-        return _("Deputies (%s) counted under no office") % level_label(levels[0], account.congress)
-    return _("Deputies counted under no office")
-
-
 def _has_other_base(figures: Figures) -> bool:
-    """Whether this year's share differs from the row's figures: it is of one level, or holds those heard above."""
+    """Whether this year's share differs from the row's figures, because it is of one level."""
     share = figures.year_share
     return share is not None and (share.part, share.whole) != (figures.reported, figures.deputies)
 
 
 def offices_table(account: Account, *, on_paper: bool = False) -> Sheet:
-    """A row for each of `account.rows`, one for `rest_of_roster`, then their sum."""
+    """Return a row for each of `account.rows`, the deduction, and then their sum."""
     of_rows, in_all = [figures_of_row(account, row) for row in account.rows], total_of(account)
     shows_base = bool(account.least_share) and any(map(_has_other_base, (*of_rows, in_all)))
 
@@ -459,22 +337,49 @@ def offices_table(account: Account, *, on_paper: bool = False) -> Sheet:
         [office_name(account, row), status_of(account, row, on_paper=on_paper), *cells(figures)]
         for row, figures in zip(account.rows, of_rows, strict=True)
     ]
-    if rest := rest_of_roster(account):
-        rows.append([name_of_rest(account), "", *cells(replace(figures_of([]), **rest))])  # type: ignore[arg-type]  # counts
+    if deduction := deduction_of(account.by_level.values()):
+        rows.append([name_of_deduction(), "", *cells(deduction)])
     counts = {"received": len(account.lower) - len(account.missing), "of": len(account.lower)}
     total: list[Value] = [_("Total"), _("%(received)s of %(of)s received") % counts, *cells(in_all)]
     return Sheet(_("By office"), heading, [*rows, total])
 
 
-def levels_table(account: Account) -> Sheet:
-    by_level = figures_by_level(account)
-    names = [str(Level(level).label) if level else _("Level not stated") for level in by_level]
-    heading = [_("Level"), *_deputy_heading(), _("Reported orally"), _("Reported in writing")]
-    rows: list[list[Value]] = [
-        [name, *_deputy_cells(figures), figures.marked("orally"), figures.marked("in_writing")]
-        for name, figures in zip([*names, _("Total")], [*by_level.values(), total_of(account)], strict=True)
+def _level_name(level: str) -> str:
+    return str(Level(level).label) if level else _("Level not stated")
+
+
+def deputies_of_level(level: str) -> str:
+    """Name a level's deputies where no heading says that a level is meant: 区人大代表."""
+    return _("Deputy (%(level)s)") % {"level": _level_name(level)} if level else _level_name(level)
+
+
+def _deputies_table(name: str, first_column: str, rows: Sequence[tuple[str, Figures]]) -> Sheet:
+    heading = [first_column, *_deputy_heading(), _("Reported orally"), _("Reported in writing")]
+    cells: list[list[Value]] = [
+        [label, *_deputy_cells(figures), figures.marked("orally"), figures.marked("in_writing")]
+        for label, figures in rows
     ]
-    return Sheet(_("By level of deputies"), heading, rows)
+    return Sheet(name, heading, cells)
+
+
+def levels_table(account: Account) -> Sheet:
+    rows = [(_level_name(level), figures) for level, figures in figures_by_level(account).items()]
+    return _deputies_table(_("By level of deputies"), _("Level"), [*rows, (_("Total"), total_of(account))])
+
+
+def tables_of_levels(account: Account) -> list[Sheet]:
+    """Return a table for each level, with the row of each office. With one level, `offices_table` shows the same."""
+    totals, tables = figures_by_level(account), []
+    names = {row.office.name: office_name(account, row) for row in account.rows}
+    for level, total in totals.items() if len(totals) > 1 else ():
+        added, rows = account.by_level[level], []
+        for row in added.rows:
+            figures = _figures([], [LevelSum((row,))])
+            rows.append((names[row.office], _of_the_year(figures) if row.is_own else figures))
+        if deduction := deduction_of([added]):
+            rows.append((name_of_deduction(), deduction))
+        tables.append(_deputies_table(deputies_of_level(level), _("Reporting office"), [*rows, (_("Total"), total)]))
+    return tables
 
 
 def _leaving_by_office(account: Account) -> list[tuple[str, Contents]]:
@@ -552,10 +457,10 @@ def summary_workbook(account: Account) -> bytes:
             )
             for scale, totals in by_scale
         ]
-        sums = [offices_table(account, on_paper=True), levels_table(account)]
+        sums = [offices_table(account, on_paper=True), levels_table(account), *tables_of_levels(account)]
         withheld = [*filter(None, [withheld_table(account)])]
         notes = [partial_note(*sums), *gaps_in(account), *coverage_notes(account), under_least_share(account)]
-        notes += [solved_note(account), doubt_note(account), *account.accepted]
+        notes += [solved_note(account), *account.accepted]
         sections = [(sums, notes), (results or withheld, [withheld_note(account)]), (withheld if results else [], [])]
     parts: list[Part] = []
     for tables, notes in sections:

@@ -10,4 +10,5 @@ urlpatterns = [
     path("subordinates/report.docx", views.county_report, name="county_report"),
     path("annual-return/own/", views.own_return, name="own_return"),
     path("annual-return/own/figures/", views.own_figures, name="own_figures"),
+    path("annual-return/not-passed-on/", views.downloads_unsent, name="downloads_unsent"),
 ]

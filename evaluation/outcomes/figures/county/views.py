@@ -4,13 +4,14 @@ from dataclasses import replace
 from datetime import date
 from functools import partial
 
+from django.contrib import messages
 from django.db import transaction
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.downloads import download
 from documents.forms.answering import posted
@@ -26,9 +27,9 @@ from evaluation.base.core.tables import wants_excel
 from evaluation.base.core.views import answer, only_for, only_who_may
 from evaluation.base.roster.lower_offices import level_below
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.requests import MemberRequest, safe_path
 from evaluation.base.roster.states import Level
-from evaluation.cycle.archive.actions.sum_of_returns import file_sent_up, set_unsent_aside
+from evaluation.cycle.archive.actions.sum_of_returns import file_sent_up
 from evaluation.cycle.archive.bundles.index import SENT_UP
 from evaluation.cycle.archive.errors import OwnCase, OwnReturnedResult
 from evaluation.cycle.archive.transitions import FILE_PAPER
@@ -40,9 +41,9 @@ from evaluation.outcomes.figures.county.account import Account, due_by_plan, not
 from evaluation.outcomes.figures.county.forms import ReleaseForm, SendDownForm
 from evaluation.outcomes.figures.county.offices import LIST_OFFICES, list_offices
 from evaluation.outcomes.figures.county.papers import for_higher_congress, report_of
-from evaluation.outcomes.figures.county.presenters import READERS_OF_RETURNS, SumPage, sum_asked
+from evaluation.outcomes.figures.county.presenters import READERS_OF_RETURNS, SumPage, year_address
 from evaluation.outcomes.figures.county.return_page import ReturnPage
-from evaluation.outcomes.figures.county.sent import forget_traces
+from evaluation.outcomes.figures.county.sent import MARK_UNSENT, mark_unsent
 from evaluation.outcomes.figures.county.stated import STATE_FIGURES, state_figures
 from evaluation.outcomes.figures.county.tables import summary_name, summary_workbook
 from evaluation.outcomes.figures.returns.actions import release_return, set_returns_due
@@ -59,15 +60,6 @@ def _keep_sent(by: Membership, account: Account, name: str, data: bytes) -> None
         file_sent_up(plan, name, data, by)
 
 
-def _forget_unsent(request: MemberRequest, year: int) -> None:
-    """Call it before the trace of a download is kept: only the first one that is made afresh finds any held back."""
-    by = request.membership
-    if sum_asked(request, year).is_afresh and (account := SumPage(by, year).account).held_back:
-        forget_traces(by.congress, year)
-        if account.sent_down and FILE_PAPER.role_may(by):
-            set_unsent_aside(account.sent_down)
-
-
 def _year_above_towns(request: MemberRequest) -> tuple[int, list[int]]:
     """Raises Http404 in a town, which has nobody below it."""
     if request.membership.congress.level == Level.TOWN:
@@ -77,7 +69,7 @@ def _year_above_towns(request: MemberRequest) -> tuple[int, list[int]]:
 
 def _account_for(request: MemberRequest, year: int) -> Account:
     """Raises OwnCase if it holds a result that is kept from the reader: a file's sums would give that away."""
-    page = sum_asked(request, year)
+    page = SumPage(request.membership, year)
     if page.lacks_own:
         raise OwnReturnedResult if has_result_of(request.membership, year) else OwnCase(now=OwnReturnedResult.now)
     return page.account
@@ -87,7 +79,7 @@ def _account_for(request: MemberRequest, year: int) -> Account:
 @only_for(*READERS_OF_RETURNS)
 def returns_home(request: MemberRequest) -> HttpResponse:
     """The menu entry: a town has its own return, and a congress above it the sum."""
-    return redirect("own_return" if request.membership.congress.level == Level.TOWN else "subordinates")
+    return redirect(year_address(request.membership.congress))
 
 
 @require_http_methods(["GET", "POST"])
@@ -146,7 +138,6 @@ def blank_return(request: MemberRequest) -> HttpResponse:
 def returns_summary(request: MemberRequest) -> HttpResponse:
     year, _years = _year_above_towns(request)
     account = _account_for(request, year)
-    _forget_unsent(request, year)
     note_sent(account, account.leaving())
     return download(summary_workbook(account), f"{summary_name(account)}.xlsx", MEDIA_TYPE)
 
@@ -163,7 +154,6 @@ def county_report(request: MemberRequest) -> HttpResponse:
     account, reference = _account_for(request, year), str(year)
     if request.GET.get("about") == "lower":
         account, reference = replace(account, own=None, own_records=None), f"{year}-lower"
-    _forget_unsent(request, year)
     note_sent(account, account.leaving())
     report = report_of(account)
     if request.GET.get("to") == "higher":
@@ -191,7 +181,6 @@ def own_return(request: MemberRequest) -> HttpResponse:
     page = _return_page(request)
     account, leaving = page.account, page.leaving
     if wants_excel(request) and (not page.needs_warning or "warned" in request.GET):
-        _forget_unsent(request, account.year)
         page.note_sent()
         with in_chinese():
             notes = [*page.gaps, *page.notes]
@@ -205,7 +194,6 @@ def own_return(request: MemberRequest) -> HttpResponse:
         if seen != page.checksum:
             raise ChangedMeanwhile
         release_return(sender=congress, contents=leaving.contents, reasons=reasons, by=by)
-        _forget_unsent(request, account.year)
         page.note_sent()
 
     def facts() -> dict[str, object]:
@@ -243,3 +231,15 @@ def own_figures(request: MemberRequest) -> HttpResponse:
         message=_("Saved."),
         then=redirect(page.address),
     )
+
+
+@require_POST
+@only_who_may(MARK_UNSENT)
+def downloads_unsent(request: MemberRequest) -> HttpResponse:
+    """Mark the downloads of `?year=` as not passed on, and go back to the page in `next`."""
+    congress = request.membership.congress
+    year, _years = years_of(request, congress)
+    if _account_for(request, year).sent:
+        mark_unsent(congress=congress, year=year, by=request.membership)
+        messages.success(request, _("The earlier downloads are marked as not passed on."))
+    return redirect(safe_path(request, request.POST.get("next", year_address(congress, year))))

@@ -36,7 +36,7 @@ def lacking(later: Contents, earlier: Contents) -> list[str]:
         if getattr(later, column.field) is None and getattr(earlier, column.field) is not None
     ]
     for before in earlier.levels:
-        now = [row for row in later.levels if _overlaps(before.level, [row.level])]
+        now = [row for row in later.levels if overlaps(before.level, [row.level])]
         words += [
             f"{columns.LEVEL_WORDS[before.level] * bool(before.level)}{column.words[0]}"
             for column in columns.LEVEL_FIGURES
@@ -159,7 +159,7 @@ def _without_total_of(contents: Contents, named: Sequence[NamedResult]) -> Conte
 def left_the_list(later: Contents, earlier: Contents) -> list[NamedResult]:
     """Return the rows of `earlier` whose level `later` has a list of, without them."""
     levels = {row.level for row in later.named}
-    return [row for row in earlier.named if _overlaps(row.level, levels) and not any(map(row.may_be, later.named))]
+    return [row for row in earlier.named if overlaps(row.level, levels) and not any(map(row.may_be, later.named))]
 
 
 def without_rows(contents: Contents, rows: Collection[NamedResult], coming: Sequence[NamedResult] = ()) -> Contents:
@@ -236,8 +236,8 @@ def giving_way(later: Contents, earlier: Contents) -> Contents | None:
     return later if only_adds_up or _size(now) < _size(before) else earlier
 
 
-def _overlaps(level: str, levels: Collection[str]) -> bool:
-    """No level stands for any."""
+def overlaps(level: str, levels: Collection[str]) -> bool:
+    """Tell whether a level may be among these. An empty level stands for any."""
     return bool(levels) and (not level or level in levels or "" in levels)
 
 
@@ -248,7 +248,7 @@ def _results(contents: Contents) -> list[_Result]:
 def _beside(contents: Contents, other: Contents) -> list[_Result]:
     """Return its results of the levels of which `other` has results too."""
     levels = {row.level for row in _results(other)}
-    return [row for row in _results(contents) if _overlaps(row.level, levels)]
+    return [row for row in _results(contents) if overlaps(row.level, levels)]
 
 
 def _size(results: Sequence[_Result]) -> int:
@@ -319,7 +319,7 @@ def _lowered(row: LevelFigures, contents: Contents, named: Sequence[NamedResult]
     """Lower a number of reports that equals the list's length to `named`, but not below those who are rated."""
     before, now = ([each for each in rows if each.level == row.level] for rows in (contents.named, named))
     kept = replace(contents, named=tuple(each for each in before if each in now))
-    reported = max(persons_in(now), _size([each for each in _results(kept) if _overlaps(each.level, [row.level])]))
+    reported = max(persons_in(now), _size([each for each in _results(kept) if overlaps(each.level, [row.level])]))
     if not reported < persons_in(before) == row.reported:
         return row
     all_or_none: dict[int | None, int] = {row.reported: reported, 0: 0}

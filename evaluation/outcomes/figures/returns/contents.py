@@ -28,7 +28,6 @@ class LevelFigures:
     orally: int | None = None
     in_writing: int | None = None
     reported_in_term: int | None = None  # this year included
-    known_in_term: int = field(default=0, compare=False)  # by earlier years and confirmed names; in no return
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,13 +121,12 @@ class Contents:
 
     def as_json(self) -> dict[str, Any]:
         named = [asdict(row) | {"day": row.day and row.day.isoformat()} for row in self.named]
-        levels = tuple({k: v for k, v in asdict(row).items() if k != "known_in_term"} for row in self.levels)
         unnamed = tuple({k: v for k, v in asdict(row).items() if k != "voters"} for row in self.unnamed)
         own = {key: value for key, value in asdict(self).items() if key not in {"parts", "filled_on"}}
         if not self.is_undivided:
             del own["is_undivided"]
         parts = [part.as_json() | {"filled_on": part.filled_on and part.filled_on.isoformat()} for part in self.parts]
-        return own | ({"parts": parts} if parts else {}) | {"named": named, "levels": levels, "unnamed": unnamed}
+        return own | ({"parts": parts} if parts else {}) | {"named": named, "unnamed": unnamed}
 
     @classmethod
     def from_json(cls, stored: Mapping[str, Any]) -> Self:

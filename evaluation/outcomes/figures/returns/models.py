@@ -1,6 +1,8 @@
 from functools import cached_property
 
 from django.db import models
+from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.codes import CodeField
@@ -94,12 +96,30 @@ class ReturnedDeputy(models.Model):
         return self.office_return.contents.named[self.position].name
 
 
+class UnsentDownloads(models.Model):
+    """The clerk's word that a year's downloads so far were not passed on. They then hold no result back."""
+
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
+    year = models.PositiveSmallIntegerField()
+    papers = models.JSONField(default=list, blank=True)  # the keys of the filed downloads that were set aside
+    made_at = models.DateTimeField(auto_now_add=True)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return date_format(timezone.localtime(self.made_at), "DATETIME_FORMAT")
+
+
 class SentTrace(models.Model):
     """Which results left a congress in its own return, downloaded or released. See `county.traces`."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     year = models.PositiveSmallIntegerField()
     trace = models.JSONField()
+    unsent = models.ForeignKey(
+        UnsentDownloads, models.SET_NULL, null=True, blank=True, related_name="traces", db_index=False
+    )
 
     class Meta:
         ordering = ["pk"]

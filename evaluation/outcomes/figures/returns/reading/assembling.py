@@ -5,13 +5,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from difflib import get_close_matches
-from typing import Any
 
 from django.utils.translation import gettext as _
 
 from documents.characters import one_line, printable
 from documents.forms.fields import LONGEST_REASON
-from evaluation.base.roster.states import Level
 from evaluation.base.table_reader.cells import DASHES, NOTHING, squeezed
 from evaluation.base.table_reader.days import year_in
 from evaluation.base.table_reader.findings import Finding, Findings, Severity
@@ -26,7 +24,6 @@ from evaluation.outcomes.figures.returns.reading.parts import Part, Parts
 from evaluation.outcomes.figures.returns.reading.tables import Row, Tables
 
 _UNSTATED = "?"
-_OWN_CITY, _CITY_ABOVE = "本市（县级）", "上级市（设区的市）"
 _Key = tuple[str, str]  # the office and the year, as the file states them
 
 
@@ -114,9 +111,7 @@ def _read_return(
 ) -> ReadReturn:
     """Each conflict is an error that asks for a reason, until the answers give one."""
     before, reader = len(findings.all), OfficeRows(rows, findings, faulty)
-    contents, named_rows = reader.contents(office, year, offices.levels)
-    if offices.is_city:
-        contents = _with_own_city(contents, findings, rows[0].row)
+    contents, named_rows = reader.contents(office, year, offices)
     filled_on = next(filter(None, (row.part.filled_on for row in rows)), None)
     read = ReadReturn(replace(contents, filled_on=filled_on), rows[0].row, named_rows, filled_on=filled_on)
     if any(each.severity is Severity.ERROR and "question" not in each.facts for each in findings.all[before:]):
@@ -134,23 +129,6 @@ def _read_return(
         column = FIGURES[conflict.field].words[0]
         findings.error("refused", row, column, reason=sentence, question=question, conflict=conflict.key)
     return read
-
-
-def _with_own_city(contents: Contents, findings: Findings, row: int) -> Contents:
-    """In a county-level city, ask which city's deputies a return means, unless it counts both kinds."""
-    levels = {each.level for rows in (contents.levels, contents.named, contents.unnamed) for each in rows}
-    if Level.CITY not in levels or {Level.CITY, Level.COUNTY} <= {row.level for row in contents.levels}:
-        return contents
-    reason = _("The return has deputies of a city. Are they yours, or those of the city above?")
-    if ask(findings, "city", contents.office, (_OWN_CITY, _CITY_ABOVE), at=(row, ""), reason=reason) != _OWN_CITY:
-        return contents
-    moved: dict[str, Any] = {
-        name: tuple(
-            replace(each, level="county") if each.level == Level.CITY else each for each in getattr(contents, name)
-        )
-        for name in ("levels", "named", "unnamed")
-    }
-    return replace(contents, **moved)
 
 
 def _read_sheets(sheets: Sequence[Sheet], parts: Parts, tables: Tables, findings: Findings) -> None:

@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from typing import cast
+from typing import Any, cast
 
 from django.utils.translation import gettext as _
 
@@ -16,6 +16,7 @@ from evaluation.base.table_reader.rows import SHEET
 from evaluation.cycle.result.sheets.grade_order import GRADE
 from evaluation.cycle.result.sheets.questions import ask
 from evaluation.outcomes.figures.returns import checks, columns
+from evaluation.outcomes.figures.returns.completing import overlaps
 from evaluation.outcomes.figures.returns.contents import (
     ORAL,
     WRITTEN,
@@ -25,7 +26,7 @@ from evaluation.outcomes.figures.returns.contents import (
     NamedResult,
     UnnamedTotal,
 )
-from evaluation.outcomes.figures.returns.reading.offices import is_town
+from evaluation.outcomes.figures.returns.reading.offices import Offices, is_town
 from evaluation.outcomes.figures.returns.reading.parts import row_in_words
 from evaluation.outcomes.figures.returns.reading.tables import Row
 
@@ -33,6 +34,7 @@ _ONCE, _ADDED = "只算一次", "相加"
 _ZERO, _UNKNOWN = "没有，按0计", "不掌握，留空"
 _SEVERAL, _ONE = "是几名代表，分开计", "是一名代表"
 _A_GRADE, _NO_GRADE = "是等次", "不是等次，该格不读取"
+_OWN_CITY, _CITY_ABOVE = "本市（县级）", "上级市（设区的市）"
 FIGURES = {
     column.field: column
     for column in (*columns.OFFICE_FIGURES, *columns.LEVEL_FIGURES, *columns.OF_ONE_LEVEL, columns.PRESENT)
@@ -47,6 +49,7 @@ class OfficeRows:
 
     def __init__(self, rows: Sequence[Row], findings: Findings, faulty: set[int]) -> None:
         self._findings, self._faulty = findings, faulty
+        self._first_row = rows[0].row
         rows = [_with_known_grades(row, findings) for row in _with_dashes_read(rows, findings)]
         self.rows_of_figures: dict[tuple[str, str], int] = {}  # (level, field) → its row
         self._named = [_with_way_remarked(row) for row in rows if row.is_named]
@@ -55,8 +58,8 @@ class OfficeRows:
             self._named = list(map(_with_level_remarked, self._named))
         self._parts = list({id(row.part): row.part for row in rows}.values())
 
-    def contents(self, office: str, year: int, levels_asked: Sequence[str] = ()) -> tuple[Contents, tuple[int, ...]]:
-        """With the row of each named result. A return without a level is asked which of `levels_asked` it has."""
+    def contents(self, office: str, year: int, offices: Offices) -> tuple[Contents, tuple[int, ...]]:
+        """Make the return, with the row of each named result. A return without a level is asked which it has."""
         figures, self.rows_of_figures = self._figures()
         voters = figures.get(("", "voters"))
         named = self._named_results(office, voters)
@@ -70,7 +73,7 @@ class OfficeRows:
         listed = [(row, replace(each, name=name)) for row, each in named.items() for name in self._names(row, each)]
         results = tuple(result for _row, result in listed)
         levels = [
-            LevelFigures(level, **{key: figures.get((level, key)) for key in _OF_LEVEL})  # type: ignore[arg-type]  # stated figures
+            LevelFigures(level, **{key: figures.get((level, key)) for key in _OF_LEVEL})
             for level in dict.fromkeys(level for level, key in figures if key in _OF_LEVEL)
         ]
         unnamed = tuple(_with_withheld_counted(Contents(office, year, None, None, tuple(levels), results, unnamed)))
@@ -86,24 +89,49 @@ class OfficeRows:
             problems_solved=figures.get(("", "problems_solved")),
             missing=tuple(name for part in self._parts for name in part.missing),
         )
+        if offices.is_city:
+            contents = _with_own_city(contents, self._findings, self._first_row)
+        contents = self._with_list_counted(contents)
         rows = (*self._named, *self._others)
         said = {row.text("level") for row in rows if "level" in row.values}  # a town without a roster says 不分层级
-        is_half_said = not levels and any("level" not in row.values for row in self._named)
+        is_by_names = all(row.reported is None for row in levels) and bool(results or not levels)
+        is_half_said = is_by_names and any("level" not in row.values for row in self._named)
         is_stated = (
             all(row.level for row in contents.levels) or (any(said) and not is_half_said) or (said and not results)
         )
-        if levels_asked and not is_stated:
-            choices = {columns.LEVEL_WORDS[level]: level for level in (*levels_asked, "")}
+        if offices.levels and not is_stated:
+            choices = {columns.LEVEL_WORDS[level]: level for level in (*offices.levels, "")}
             reason = _("The return has figures without a level. Of which level are these deputies?")
             if is_half_said:
                 reason += _("If they differ, choose the lowest, or none: whom you confirm takes the roster's level.")
             first = next((row for row in rows if not row.text("level")), rows[0])
             if answer := ask(self._findings, "level", office, list(choices), at=(first.row, ""), reason=reason):
-                contents = _at_level(contents, choices[answer], is_by_names=not levels)
+                contents = _at_level(contents, choices[answer], is_by_names=is_by_names)
                 if choices[answer] == Level.TOWN and not results and not any(said):
                     has_level = any(row.level and row.reported is not None for row in levels)
                     contents = replace(contents, is_undivided=not has_level)
         return contents, tuple(row for row, _result in listed)
+
+    def _with_list_counted(self, contents: Contents) -> Contents:
+        """Fill in from the list how many reported, where the return leaves that blank.
+
+        The list in a county's return holds only some of its towns' deputies, so nothing is filled in from it.
+        """
+        if {result.office for result in contents.named} != {contents.office}:
+            return contents
+        rows = {row.level: row for row in contents.levels}
+        given = {row.level for row in contents.levels if row.reported is not None}
+        counts = [row for row in _counted(contents.named, contents.unnamed) if not overlaps(row.level, given)]
+        for count in counts:
+            row = replace(rows.get(count.level, count), reported=count.reported)
+            has_ways = row.orally is not None or row.in_writing is not None
+            rows[count.level] = row if has_ways else replace(row, orally=count.orally, in_writing=count.in_writing)
+            reason = _("The return does not say how many reported (%(level)s). Filled in from its list: %(count)s.")
+            reason %= {"level": columns.LEVEL_WORDS[count.level], "count": count.reported}
+            self._findings.warn("refused", self._named[0].row, columns.REPORTED.words[0], reason=reason)
+        if counts and "" in rows and rows[""].reported is None:  # everybody on the list has a level
+            rows[""] = replace(rows[""], reported=0)
+        return replace(contents, levels=tuple(rows.values()))
 
     def _names(self, row: int, result: NamedResult) -> Sequence[str]:
         """Return the names in the row's cell, once somebody has said that they are several."""
@@ -324,6 +352,23 @@ def _with_way_remarked(row: Row) -> Row:
 def _with_level_remarked(row: Row) -> Row:
     level = "level" not in row.values and row.level_remarked
     return replace(row, values={**row.values, "level": level, "remark": ""}) if level else row
+
+
+def _with_own_city(contents: Contents, findings: Findings, row: int) -> Contents:
+    """In a county-level city, ask which city's deputies a return means, unless it counts both kinds."""
+    levels = {each.level for rows in (contents.levels, contents.named, contents.unnamed) for each in rows}
+    if Level.CITY not in levels or {Level.CITY, Level.COUNTY} <= {row.level for row in contents.levels}:
+        return contents
+    reason = _("The return has deputies of a city. Are they yours, or those of the city above?")
+    if ask(findings, "city", contents.office, (_OWN_CITY, _CITY_ABOVE), at=(row, ""), reason=reason) != _OWN_CITY:
+        return contents
+    moved: dict[str, Any] = {
+        name: tuple(
+            replace(each, level="county") if each.level == Level.CITY else each for each in getattr(contents, name)
+        )
+        for name in ("levels", "named", "unnamed")
+    }
+    return replace(contents, **moved)
 
 
 def _at_level(contents: Contents, level: str, *, is_by_names: bool) -> Contents:

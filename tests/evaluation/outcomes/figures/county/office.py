@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
 
-from evaluation.base.roster.models import Deputy, Mandate, Term
+from evaluation.base.roster.models import Deputy, Term
 from evaluation.outcomes.figures.county.account import account_of
 from evaluation.outcomes.figures.models import ReturnedDeputy
 from evaluation.outcomes.figures.returns.actions import store_return
@@ -89,13 +89,6 @@ def download_offered(browser, **asked):
     return [[cell for cell in row if cell is not None] for row in sheet.values]
 
 
-def newcomer(county, people, township):
-    seat = make_deputy(people.district, county.seats[0].term, "代表12", level="district")
-    Mandate.objects.filter(pk=seat.pk).update(started_on=timezone.localdate())
-    Deputy.objects.filter(pk=seat.deputy_id).update(township=township)
-    county.seats.append(seat)
-
-
 def votes(best):
     return ("优秀", best), ("称职", 28 - best)
 
@@ -113,3 +106,8 @@ def summary_rows(browser, **query):
 
 def sends(people, town, year, **contents):
     store_return(sender=town, contents=Contents("", year, **contents), by=people.superior)
+
+
+def did_not_pass_on(browser):
+    """Press “That file was not passed on”, and return the page that follows."""
+    return browser.post(reverse("downloads_unsent"), follow=True)

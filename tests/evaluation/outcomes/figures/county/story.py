@@ -204,6 +204,13 @@ def take_in(browser, files):
     browser.post(reverse("returns_preview"), {"save": preview.context["shown"]})
 
 
+def confirm_names(browser):
+    """Accept the deputies whom the page proposes for the returns' names."""
+    page = browser.get(reverse("returned_deputies"))
+    proposed = {field.name: field.value() for field in page.context["form"].open}
+    assert browser.post(reverse("returned_deputies"), proposed).status_code == 302
+
+
 def read_the_sum(browser):
     """The 汇总表 by table, without the days; and the report's text."""
     book = load_workbook(io.BytesIO(browser.get(reverse("returns_summary")).content))
@@ -227,4 +234,5 @@ def do_step(step: str, mail: Path):
         browser = sign_in(Membership.objects.get(role="organiser"))
         for which in ("first", "corrected"):
             take_in(browser, sorted(mail.glob(f"{which}-*.xlsx")))
+        confirm_names(browser)
         (mail / "sum.json").write_text(json.dumps(read_the_sum(browser)))

@@ -10,9 +10,15 @@ from evaluation.base.roster.models import Deputy, Term
 from evaluation.base.roster.states import Level
 from evaluation.cycle.plan.models import Plan
 from evaluation.outcomes.figures.county.account import account_of
-from evaluation.outcomes.figures.county.adding import figures_added, rate_of, results_by_scale
+from evaluation.outcomes.figures.county.adding import (
+    Row,
+    figures_added,
+    rate_of,
+    results_by_scale,
+    sums_by_level,
+    withheld_in,
+)
 from evaluation.outcomes.figures.county.own_year import own_year
-from evaluation.outcomes.figures.county.papers import report_of
 from evaluation.outcomes.figures.county.tables import offices_table, results_by_office, total_of
 from evaluation.outcomes.figures.models import ReturnedDeputy
 from evaluation.outcomes.figures.returns.actions import store_return
@@ -47,8 +53,9 @@ def total(deputies, counts=None):
 @pytest.mark.slow
 def test_the_countys_own_count_is_not_called_a_towns_and_the_term_counts_names(people):
     county = County(people)
-    county.gets(people.town, LevelFigures("district", 6, 1, 1, 0, 5), names=(0,), office=people.town.name)
-    assert "另一次述职由" in county.browser.get(f"/duty-file/{county.seats[0].pk}/").text
+    county.gets(people.town, LevelFigures("district", 6, 2, 2, 0, 5), names=(0, 5), office=people.town.name)
+    files = [county.browser.get(f"/duty-file/{county.seats[number].pk}/").text for number in (1, 5)]
+    assert [f"{people.town.name}报送" in words for words in files] == [False, True]
     page, paper = (county.browser.get(reverse("term_table"), query) for query in ({}, {"as": "word"}))
     assert all("只统计有姓名记录的述职" in words for words in (page.text, words_in(paper)))
 
@@ -56,7 +63,9 @@ def test_the_countys_own_count_is_not_called_a_towns_and_the_term_counts_names(p
 @pytest.mark.slow
 def test_the_terms_table_counts_both_reports_of_one_year(people):
     county = County(people)
-    county.gets(people.town, LevelFigures("district", 6, 2, 2, 0, 5), names=(0, 5), office=people.town.name)
+    for town, month in ((people.town, 3), (people.neighbour, 4)):
+        listed = (NamedResult(town.name, "代表5", "district", day=date(county.year, month, 1)),)
+        county.gets(town, LevelFigures("district", 6, 1), names=(5,), named=listed)
     page, paper = (county.browser.get(reverse("term_table"), query) for query in ({}, {"as": "word"}))
     assert [words.count("已述职2次") for words in (page.text, words_in(paper))] == [1, 1]
 
@@ -128,7 +137,7 @@ def test_a_deputy_whom_the_county_and_two_towns_heard_counts_once(people):
     account = account_of(people.district, this_year())
     total = total_of(account)
     assert (total.deputies, total.reported, total.in_term) == (4, 2, 2)
-    assert sorted(row.name for contents in account.returns for row in contents.named) == ["温若兰", "闻书远"]
+    assert [row[5] for row in offices_table(account).rows] == [1, 1, 2, -2, 2]
 
 
 def test_scales_are_not_added_even_where_they_share_a_grade():
@@ -144,7 +153,8 @@ def test_a_figure_that_one_office_left_blank_is_no_zero_in_a_rate():
     blank = replace(stated, levels=(LevelFigures("town", 90, 5),))
     rate = rate_of((row.reported_in_term, row.deputies) for each in (stated, blank) for row in each.levels)
     assert (rate.part, rate.whole) == (9, 10)
-    added = figures_added("县", 2026, [stated, blank])
+    rows = [Row(each.office, *each.levels) for each in (stated, blank)]
+    added = figures_added("县", 2026, [stated, blank], sums_by_level(rows, {}))
     assert added.levels == (LevelFigures("town", 100, 8),)
     assert (added.meetings, added.problems_raised, added.problems_solved) == (None, 8, None)
 
@@ -159,43 +169,13 @@ def test_results_are_counted_as_ratings_where_a_total_may_hold_a_deputy_again(co
 
 
 @pytest.mark.slow
-def test_deputies_of_no_town_are_added_to_the_term_and_the_annex_adds_up(county, people):
-    Deputy.objects.filter(pk__in=[seat.deputy_id for seat in county.seats[3:]]).update(township="青禾镇")
-    county.gets(people.town, LevelFigures("district", 9, 2, 2, 0, 8))
-    assert county.account.leaving().contents.levels[0].reported_in_term == 11
-    *rows, total = report_of(county.account).offices
-    for column in ("deputies", "reported", "in_term"):
-        cells = [getattr(row, column) for row in rows]
-        assert sum(int(cell) for cell in cells if cell != "—") == int(getattr(total, column))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("in_term", "counted", "basis"),
-    [(2, 6, "按姓名逐人统计"), (9, "至少10", "按各单位填报数统计"), (11, 12, "按各单位")],
-)
-def test_the_term_is_the_same_everywhere_and_never_above_the_roster(county, people, in_term, counted, basis):
-    county.gets(people.town, LevelFigures("district", None, 2, 2, 0, in_term), names=(3, 4))
-    county.gets(people.neighbour, LevelFigures("district", 1, 1, 1, 0, 1), names=(5,))
-    upward = county.account.leaving().contents
-    exact = counted if isinstance(counted, int) else None
-    assert (upward.levels, conflicts_in(upward)) == ((LevelFigures("district", 12, 6, 6, 0, exact),), [])
-    assert len(upward.named) == 6
-    _town, _neighbour, own, *_of_roster, total = offices_table(county.account).rows
-    assert (own[4:8], total[4:7]) == ([None, 3, None, None], [12, 6, counted])
-    report = words_in(county.browser.get(reverse("county_report")))
-    assert f"12名区人大代表中累计已有{counted}名述职" in report
-    page = county.browser.get(reverse("subordinates")).text
-    assert all(basis in words for words in (report, page, str(summary_rows(county.browser))))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("rated", [(), votes(1)])
-def test_a_confirmed_name_takes_no_result_from_the_countys_meeting(county, people, rated):
+@pytest.mark.parametrize(("rated", "withheld"), [((), 0), (votes(1), 1)])
+def test_a_confirmed_name_takes_no_result_from_the_countys_meeting(county, people, rated, withheld):
     county.gets(people.town, LevelFigures("district", 3, 1, 1, 0, 3), names=(0,), rated=rated)
     upward, total = county.account.leaving().contents, total_of(county.account)
-    assert [(each.deputies, each.votes[0][1]) for each in upward.unnamed] == [(3, 60)]
-    assert (total.deputies, total.reported, total.in_term, len(upward.named)) == (12, 3, 3, 3)
+    assert [(each.deputies, each.votes[0][1]) for each in upward.unnamed if not each.is_withheld] == [(3, 60)]
+    assert (total.deputies, total.reported, total.in_term, withheld_in([upward])) == (12, 3, 3, withheld)
+    assert conflicts_in(upward) == []
 
 
 @pytest.mark.parametrize(
@@ -242,14 +222,6 @@ def test_a_total_with_a_second_rating_is_called_ratings(county, people):
     county.gets(people.town, *THREE, named=(*LISTED, AGAIN), unnamed=(total(4),))
     assert "按人次统计" in county.browser.get(reverse("subordinates")).text
     assert conflicts_in(county.account.leaving().contents) == []
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("query", [{}, {"about": "lower"}])
-def test_a_report_says_that_a_towns_result_gave_way_and_not_that_it_never_came(county, people, query):
-    county.gets(people.town, LevelFigures("district", 6, 4, 4, 0, 4), names=(0, 5, 6, 7), rated=votes(20))
-    report = words_in(county.browser.get(reverse("county_report"), query))
-    assert ("有1名代表另在本级接受测评" in report, "未收到" in report) == (True, False)
 
 
 @pytest.mark.slow

@@ -203,7 +203,7 @@ def test_each_paper_gives_the_true_reasons(county, people):
     county.file()
     rates(county, people.town, 3, 1)
     own = county.browser.get(reverse("own_return")).text
-    assert "afresh=yes" in own
+    assert reverse("downloads_unsent") in own
     for words in (own, *papers(county)[:2], county.file()):
         assert "不足三人的1名；单位注明或不宜公开的2名；与此前的材料对照可推算出个人结果的4名。" in words
 
@@ -221,7 +221,11 @@ def test_the_reason_for_withholding_is_the_earlier_download(county, people):
         total = UnnamedTotal(people.town.name, "town", count, votes(count))
         county.gets(people.town, LevelFigures("town", 40, count, count, 0, 9), unnamed=(total,))
         page, rows = county.browser.get(reverse("subordinates")).text, summary_rows(county.browser)
-    assert ("不足三" in page, "afresh=yes" in page.partition("结果不予公开人数")[0], ["青禾镇", 5, 5] in rows) == (
+    assert (
+        "不足三" in page,
+        reverse("downloads_unsent") in page.partition("结果不予公开人数")[0],
+        ["青禾镇", 5, 5] in rows,
+    ) == (
         False,
         True,
         True,

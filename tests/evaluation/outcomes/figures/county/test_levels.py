@@ -14,7 +14,7 @@ from evaluation.cycle.plan.states import PlanState
 from evaluation.outcomes.figures.county.account import account_of
 from evaluation.outcomes.figures.county.forms import StatedForm
 from evaluation.outcomes.figures.county.stated import as_stated
-from evaluation.outcomes.figures.county.tables import figures_by_level, offices_table, offices_under_share, total_of
+from evaluation.outcomes.figures.county.tables import figures_by_level, offices_under_share, total_of
 from evaluation.outcomes.figures.returns.actions import confirm_deputies, store_return
 from evaluation.outcomes.figures.returns.checks import conflicts_in
 from evaluation.outcomes.figures.returns.completing import completed, lacking
@@ -41,7 +41,7 @@ def test_confirmed_deputies_count_at_their_level_and_once_in_the_term(people, le
     confirms_two(county, listed(county.year, *levels))
     account = county.account
     reported = {level: figures.reported for level, figures in figures_by_level(account).items()}
-    assert (reported, total_of(account).in_term) == ({"district": 5, levels[2]: 1}, 6)
+    assert (reported, figures_by_level(account)["district"].in_term) == ({"district": 5, levels[2]: 1}, 5)
     assert conflicts_in(account.leaving().contents) == []
 
 
@@ -49,7 +49,7 @@ def test_last_years_list_adds_nobody_twice(people):
     county = County(people)
     confirms_two(county, listed(county.year - 1, "district", "", ""))
     confirms_two(county, listed(county.year, "district", "district", ""))
-    assert total_of(account_of(people.district, county.year)).in_term == 6
+    assert total_of(account_of(people.district, county.year)).marked("in_term") == "至少5*"
 
 
 def test_the_same_list_at_another_level_is_a_correction():
@@ -107,8 +107,6 @@ def test_a_name_that_is_not_ours_after_all_goes_back_to_the_level_of_its_list(co
     answers_first_row(county)
     corrected = {"district": (4, 1), level: (None, 4)}, 1
     assert counted(county) == corrected
-    (next_year,) = (row for row in account_of(people.district, county.year + 1).lower if row.office == people.town)
-    assert next_year.known == {"district": 1, level: 4}
     calls(county, meetings=2)
     assert counted(county) == corrected
     answers_first_row(county, county.seats[3])
@@ -131,7 +129,8 @@ def test_totals_that_the_town_sent_by_level_stay(county):
 
 def test_a_named_deputy_is_not_counted_again_in_a_row_without_a_level(county, people):
     county.gets(people.town, LevelFigures("", None, 5), names=(3, 4))
-    assert total_of(county.account).in_term == 8
+    total = total_of(county.account)
+    assert (total.reported, total.marked("in_term")) == (8, "至少5*")
 
 
 def test_a_return_says_that_a_deputy_of_two_levels_counts_at_one(people):
@@ -161,10 +160,4 @@ def test_no_row_without_a_level_stays_once_its_deputies_are_stated_by_level():
 def test_a_list_of_names_without_levels_leaves_the_roster_in_the_total(people, county):
     county.gets(people.town, LevelFigures("district", reported=1))
     county.gets(people.neighbour, LevelFigures("", reported=2))
-    assert total_of(county.account).marked("deputies") == "12*"
-
-
-def test_the_rosters_row_names_no_level_if_it_holds_two(county, people):
-    county.gets(people.town, LevelFigures("city", 1, 1, 1, 0, 1), LevelFigures("district", 6, 1, 1, 0, 1))
-    names = [offices_table(replace(county.account, seats_above={"city": seats})).rows[-2][0] for seats in (1, 2)]
-    assert names == ["未计入各单位的区人大代表", "未计入各单位的人大代表"]
+    assert total_of(county.account).marked("deputies") == "区级12*"

@@ -14,10 +14,11 @@ from evaluation.cycle.result.tally.actions import record_tally
 from evaluation.outcomes.figures.county.account import account_of
 from evaluation.outcomes.figures.county.stated import state_figures
 from evaluation.outcomes.figures.county.tables import total_of
+from evaluation.outcomes.figures.models import StatedFigures
 from evaluation.outcomes.figures.returns.contents import LevelFigures, UnnamedTotal
 from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.evaluation.cycle.single.typed import day, hold
-from tests.evaluation.outcomes.figures.county.office import download_offered, hears, papers, report_of, this_year, votes
+from tests.evaluation.outcomes.figures.county.office import download_offered, hears, report_of, this_year, votes
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import make_deputy, sign_in
 
@@ -171,22 +172,20 @@ def test_withheld_imported_results_still_head_the_return_with_their_grades(peopl
     assert (">称职</th>" in page, "基本满意" in page) == (True, False)
 
 
-def test_an_office_that_starts_mid_term_is_told_how_many_reports_are_on_record(people):
-    year = timezone.localdate().year
-    Term.objects.filter(pk=people.term.pk).update(started_on=date(year - 2, 1, 10))
-    make_result(make_assessment(make_plan(people.town, year=year), people.deputy_mandate), *votes(20))
-    assert "系统记录：至少1" in sign_in(people.insider).get(reverse("own_return")).text
-
-
 def test_a_county_states_its_own_share_and_a_total_is_not_added_unasked(county, people):
     county.gets(people.town, LevelFigures("district", 12, 2, 2, 0, 8), meetings=9)
-    assert "补填只在本级述职的人数" in papers(county)[0]
-    for typed, words in (({"meetings": 11}, "将报为20"), ({"district_heard_apart": 10}, "只余4名")):
-        assert words in county.browser.post(reverse("own_figures"), typed).text
-    assert county.account.leaving().contents.levels[0].reported_in_term is None
-    county.browser.post(reverse("own_figures"), {"meetings": 2, "district_heard_apart": 2})
-    upward = county.account.leaving().contents
-    assert (upward.meetings, upward.levels[0].reported_in_term) == (11, 10)
+    assert "将报为20" in county.browser.post(reverse("own_figures"), {"meetings": 11}).text
+    county.browser.post(reverse("own_figures"), {"meetings": 2})
+    assert county.account.leaving().contents.meetings == 11
+
+
+def test_figures_that_a_county_stated_for_its_whole_term_replace_none_of_the_roster(county, people):
+    county.gets(people.town, LevelFigures("district", 12, 2), names=(3, 4))
+    stored = {"district_deputies": 40, "district_reported_in_term": 30, "district_heard_apart": 2}
+    StatedFigures.objects.create(congress=people.district, year=county.year, figures=stored)
+    (row,) = county.account.leaving().contents.levels
+    assert (row.deputies, row.reported, row.reported_in_term) == (12, 5, 5)
+    assert county.browser.get(reverse("own_return")).status_code == 200
 
 
 def test_a_return_that_cannot_be_right_leaves_only_after_a_warning(county, people):

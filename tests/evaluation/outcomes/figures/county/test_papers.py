@@ -5,13 +5,12 @@ import re
 import pytest
 from django.urls import reverse
 
-from evaluation.base.roster.models import Congress, Deputy
+from evaluation.base.roster.models import Congress
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.result.models import GradeCount, Result
 from evaluation.cycle.result.presenters.result import votes_sentence
 from evaluation.outcomes.figures.county.account import account_of
-from evaluation.outcomes.figures.county.tables import offices_table, offices_under_share, shares_unknown
 from evaluation.outcomes.figures.returns.actions import store_return
 from evaluation.outcomes.figures.returns.contents import LevelFigures, UnnamedTotal
 from tests.evaluation.cycle.single.typed import words_in
@@ -22,34 +21,11 @@ from tests.people import sign_in
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize(
-    ("home", "seats", "is_under"),
-    [
-        ("白石镇", None, False),
-        ("区直", None, False),
-        ("", 0, False),
-        ("白石镇", 2, True),
-        ("青禾镇", None, True),
-        ("第一代表团", None, True),
-        ("", None, True),
-    ],
-)
-def test_a_town_without_county_deputies_is_not_under_their_share(county, people, home, seats, is_under):
-    share = {"every_years": 0, "once_a_term": False, "share_a_year": "1/3", "at_least": True, "share_level": "district"}
-    plan = make_plan(people.district, year=county.year, coverage=share, reporting_level=["district", "town"])
-    Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
-    Deputy.objects.update(township="白石镇")
-    Deputy.objects.filter(name="代表11").update(township=home)
-    county.gets(people.town, LevelFigures("district", seats, 0), LevelFigures("town", 50, 30))
-    account = county.account
-    assert (offices_under_share(account), shares_unknown(account)) == (["青禾镇（0%）"] * is_under, "")
-
-
 def test_the_report_on_the_towns_plan_counts_a_deputy_whom_the_county_heard_too(county, people):
     county.gets(people.town, LevelFigures("district", 6, 4, 4, 0, 4), names=(0, 5, 6, 7), rated=votes(20))
     report = words_in(county.browser.get(reverse("county_report"), {"about": "lower"}))
     assert "组织4名人大代表述职" in report
-    assert "有1名代表另在本级接受测评" in report
+    assert ("测评的代表4名" in report, "未收到" in report) == (True, False)
 
 
 def test_the_reports_first_sentence_has_no_count_of_meetings_that_most_left_blank(people, county):
@@ -60,7 +36,7 @@ def test_the_reports_first_sentence_has_no_count_of_meetings_that_most_left_blan
 
 
 def test_all_is_said_only_of_the_level_that_the_offices_report(county, people):
-    county.gets(people.town, LevelFigures("district", 3, 1, 1, 0, 3))
+    county.gets(people.town, LevelFigures("district", 3, 3, 3, 0, 3), names=(3, 4, 5))
     assert "青禾镇的区人大代表已全部述职" in papers(county)[2]
 
 
@@ -101,12 +77,6 @@ def test_the_least_share_is_asked_only_of_the_deputies_whom_the_plan_is_about(co
     page = county.browser.get(reverse("subordinates")).text
     assert all("的有：白石镇（1÷6＝16.7%）。" in words for words in (report, page, str(summary_rows(county.browser))))
     assert ("占区人大代表总数的50%" in report, "区人大代表：本年述职比例" in page) == (True, True)
-
-
-def test_reports_that_only_the_roster_knows_are_not_those_of_other_deputies(county, people):
-    for town, heard in ((people.town, 3), (people.neighbour, 4)):
-        county.gets(town, LevelFigures("district", 6, 1, 1, 0, 1), names=(heard,))
-    assert offices_table(county.account).rows[-2][0] == "未计入各单位的区人大代表"
 
 
 def test_the_report_names_the_share_that_a_town_missed_where_the_countys_own_is_unknown(county, people):

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from openpyxl import load_workbook
 
-from evaluation.base.roster.models import Congress, Term
+from evaluation.base.roster.models import Term
 from evaluation.base.roster.states import Level
 from evaluation.cycle.plan.models import Plan
 from evaluation.outcomes.figures.county.account import account_of
@@ -69,17 +69,17 @@ def test_page_workbook_and_annex_mark_the_same_sums(county):
         90,
         "49*",
         10,
-        "至少26*",
+        "至少20*",
         "17*",
         21,
         "64.7*",
     ]
     of_district = next(row for row in rows if row[0] == Level.DISTRICT.label)
-    assert of_district[1:5] == [9, 4, "至少4*", "至少44.4*"]
+    assert of_district[1:] == [9, 4, "至少0", "3*", "0*"]
     by_office, by_level = [row for row in rows if row[0] == "合计"][:2]
     assert by_office[4:7] == by_level[1:4]
     for words in (page, report):
-        assert all(marked in words for marked in ("49*", "26*", "17*"))
+        assert all(marked in words for marked in ("49*", "至少20*", "17*"))
     assert all("带*的" in words for words in (page, report, str(rows)))
 
 
@@ -90,16 +90,6 @@ def test_the_report_agrees_with_its_annex_and_says_what_it_leaves_out(county):
     assert "一是跟踪尚未解决的问题。二是安排其余代表述职。" in report
     assert "“优秀”的3名。" in report
     assert "另有2名代表的测评结果不予公开，未计入。" in report
-
-
-def test_deputies_whom_only_the_roster_counts_have_a_row_and_are_not_ascribed_to_the_returns(county, people):
-    Congress.objects.create(name="北山镇人大", code="beishan", level=Level.TOWN, parent=people.district)
-    sheet = load_workbook(io.BytesIO(county.get(reverse("returns_summary")).content)).active
-    assert next(row for row in sheet.values if row[0] == "未计入各单位的区人大代表")[4] == 5
-    assert "未计入各单位的区人大代表" in county.get(reverse("subordinates")).text
-    report = words_in(county.get(reverse("county_report")))
-    assert "本届以来，累计已有至少26名代表述职。" in report
-    assert "北山镇尚未报送，除按名册统计的人数外，未计入本报告。" in report
 
 
 def test_the_summary_prints_as_ruled_tables_on_the_width_of_one_page(county):

@@ -31,9 +31,10 @@ from evaluation.cycle.plan.actions.publishing import unpublish_plan
 from evaluation.cycle.plan.errors import InUse
 from evaluation.cycle.plan.models import Plan, SchemeText
 from evaluation.cycle.plan.states import PlanState
+from evaluation.outcomes.figures.models import UnsentDownloads
 from evaluation.outcomes.figures.returns.contents import LevelFigures, UnnamedTotal
 from tests.evaluation.cycle.single.typed import words_in
-from tests.evaluation.outcomes.figures.county.office import County, votes
+from tests.evaluation.outcomes.figures.county.office import County, did_not_pass_on, votes
 from tests.factories import make_plan
 from tests.people import join, make_user, sign_in
 from tests.tabs import Tab
@@ -379,22 +380,21 @@ def test_a_missing_return_that_grows_later_is_nothing_to_correct(county, people)
 
 
 @pytest.mark.parametrize("downloads_again", [False, True])
-@pytest.mark.parametrize("page", ["county_report", "returns_summary"])
-def test_what_was_not_passed_on_is_not_sealed_as_sent(county, people, page, downloads_again):
+def test_what_was_not_passed_on_is_not_sealed_as_sent(county, people, downloads_again):
     def gets(count):
         total = UnnamedTotal(people.town.name, "town", count, votes(count))
         county.gets(people.town, LevelFigures("town", 40, count, count, 0, 9), unnamed=(total,))
 
-    def downloads(**more):
-        asked = {"year": county.year, "to": "higher", "format": "xlsx", "warned": "yes", **more}
+    def downloads():
+        asked = {"year": county.year, "to": "higher", "format": "xlsx", "warned": "yes"}
         return {county.browser.get(reverse(name), asked).content for name in ("county_report", "own_return")}
 
     gets(6)
     county.browser.get(reverse("county_report"), {"year": county.year})
     gets(5)
     unsent = downloads()
-    county.browser.get(reverse(page), {"year": county.year, "afresh": "yes"})
-    sent = downloads(afresh="yes") if downloads_again else set()
+    did_not_pass_on(county.browser)
+    sent = downloads() if downloads_again else set()
     sealing = county.browser.get(reverse("seal_bundle", args=[county.plan.code])).text
     assert files_in(seal(county)) & (unsent | sent) == sent
     assert sealing.count("：不再归档") == (0 if downloads_again else 2)
@@ -417,8 +417,17 @@ def test_files_that_were_not_passed_on_hold_nothing_back_afterwards(county, peop
         county.gets(people.town, LevelFigures("town", 40, count, count, 0, count), unnamed=(total,))
         county.browser.get(reverse("county_report"), {"year": county.year})
     assert county.account.held_back
-    county.browser.get(reverse("county_report"), {"year": county.year, "afresh": "yes"})
+    did_not_pass_on(county.browser)
     assert not county.account.held_back
     total = UnnamedTotal(people.town.name, "town", 7, votes(7))
     county.gets(people.town, LevelFigures("town", 40, 7, 7, 0, 7), unnamed=(total,))
     assert not county.account.held_back, "it differs by one only from a file that nobody got"
+
+
+def test_a_download_is_sealed_as_sent_once_its_mark_is_taken_back(county, people):
+    total = UnnamedTotal(people.town.name, "town", 6, votes(6))
+    county.gets(people.town, LevelFigures("town", 40, 6, 6, 0, 9), unnamed=(total,))
+    sent = county.browser.get(reverse("county_report"), {"year": county.year, "to": "higher"}).content
+    did_not_pass_on(county.browser)
+    county.browser.post(reverse("take_back", args=["figures.unmark_unsent", UnsentDownloads.objects.get().pk]))
+    assert sent in files_in(seal(county))

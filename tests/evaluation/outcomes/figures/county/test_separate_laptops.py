@@ -96,6 +96,7 @@ def test_the_same_towns_on_one_site_give_the_same_sum(by_files, tmp_path):
     story.list_towns(county)
     story.fill_in_by_hand(tmp_path)
     story.take_in(county, [tmp_path / "first-by-hand.xlsx"])
+    story.confirm_names(county)
     on_one_site = story.read_the_sum(county)
     assert on_one_site["sheets"] == by_files["sheets"]
     assert on_one_site["report"].split("\n")[2:8] == by_files["report"].split("\n")[2:8]

@@ -10,10 +10,10 @@ from openpyxl import load_workbook
 from evaluation.base.roster.models import Deputy, Mandate
 from evaluation.cycle.result.models import GradeCount
 from evaluation.outcomes.figures.county.account import account_of
-from evaluation.outcomes.figures.models import OfficeReturn
+from evaluation.outcomes.figures.models import OfficeReturn, SentTrace, UnsentDownloads
 from evaluation.outcomes.figures.returns.contents import UnnamedTotal
 from tests.evaluation.cycle.single.typed import words_in
-from tests.evaluation.outcomes.figures.county.office import hears, sends, summary_rows
+from tests.evaluation.outcomes.figures.county.office import did_not_pass_on, hears, sends, summary_rows
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import make_deputy, sign_in
 
@@ -89,8 +89,9 @@ def test_a_total_that_has_lost_one_deputy_is_withheld_unless_the_earlier_one_was
     town.downloads()
     Mandate.objects.filter(deputy__name="代表20").update(level="town")
     assert town.downloads() == [[4, "不予公开"]]
-    assert "afresh=yes" in town.page().text
-    (total,) = town.downloads(afresh="yes")
+    assert reverse("downloads_unsent") in town.page().text
+    did_not_pass_on(town.browser)
+    (total,) = town.downloads()
     assert total[:2] == [3, 66]
     assert town.downloads() == [total]
 
@@ -121,8 +122,23 @@ def test_a_late_deputy_is_not_found_between_two_summaries(people, year):
     sends(people, people.town, year, unnamed=(UnnamedTotal("青禾镇", "town", 4, (("优秀", 61), ("称职", 51))),))
     assert not [row for row in summary_rows(county) if 61 in row]
     assert "有4名代表的测评结果暂不计入" in county.get(reverse("subordinates")).text
-    assert "afresh=yes" in county.get(reverse("subordinates"), {"afresh": "yes"}).text
-    assert [row for row in summary_rows(county, afresh="yes") if 61 in row]
+    did_not_pass_on(county)
+    assert [row for row in summary_rows(county) if 61 in row]
+
+
+def test_downloads_that_were_marked_by_mistake_hold_results_back_again(town, people, year):
+    town.hears(20, 21, 22)
+    town.downloads()
+    town.hears(2)
+    assert account_of(people.town, year).held_back == 1
+
+    page = did_not_pass_on(town.browser)
+    assert (account_of(people.town, year).held_back, SentTrace.objects.count()) == (0, 1)
+
+    way_back = reverse("take_back", args=["figures.unmark_unsent", UnsentDownloads.objects.get().pk])
+    assert way_back in page.text
+    town.browser.post(way_back)
+    assert (account_of(people.town, year).held_back, SentTrace.objects.count()) == (1, 1)
 
 
 @pytest.mark.parametrize("as_draft", [{}, {"as": "draft"}])

@@ -11,7 +11,7 @@ import pytest
 
 from evaluation.base.table_reader import sheets
 from evaluation.base.table_reader.findings import Severity
-from evaluation.outcomes.figures.county.adding import figures_added, results_by_scale
+from evaluation.outcomes.figures.county.adding import Row, figures_added, results_by_scale, sums_by_level
 from evaluation.outcomes.figures.returns import columns
 from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
 from evaluation.outcomes.figures.returns.reading.files import Batch, Dropped, findings_of
@@ -166,7 +166,8 @@ def answered(files):
 
 
 def county_sum(returns):
-    return figures_added("云岚县", 2026, returns), results_by_scale("云岚县", returns)
+    by_level = sums_by_level([Row(each.office, row) for each in returns for row in each.levels], {})
+    return figures_added("云岚县", 2026, returns, by_level), results_by_scale("云岚县", returns)
 
 
 @pytest.mark.parametrize("run", range(RUNS))

@@ -154,14 +154,11 @@ def test_a_list_and_totals_are_uploaded_once(unconfirmed):
     assert counted(county) == ({"district": (4, 2), "town": (20, 3)}, 2)
 
 
-def test_papers_say_so_while_levels_are_in_doubt(unconfirmed, people):
-    def said():
-        return ["青禾镇的名单尚待与代表名册核对" in words for words in papers(unconfirmed)[1:]]
-
+def test_the_page_alone_says_that_names_wait(unconfirmed, people):
     store_return(sender=people.town, contents=names(unconfirmed, 5), by=people.superior)
-    assert said() == [True, True]
+    assert ["代表3（青禾镇）" in words for words in papers(unconfirmed)] == [True, False, False]
     confirms(unconfirmed, f"{reverse('returned_deputies')}?year={unconfirmed.year}")
-    assert said() == [False, False]
+    assert "代表3（青禾镇）" not in papers(unconfirmed)[0]
 
 
 def test_corrected_totals_are_told_what_replacing_loses(county):

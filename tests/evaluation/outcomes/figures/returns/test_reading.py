@@ -73,7 +73,7 @@ def test_the_blank_filled_in_by_hand_leaves_unknown_what_is_empty():
         BAISHI,
         2026,
         meetings=3,
-        levels=(LevelFigures("town", 40, 4),),
+        levels=(LevelFigures("town", 40, 4), LevelFigures("county", reported=1)),
         named=(NamedResult(BAISHI, "柳承安", "county", votes=votes(20, 1, 0)),),
     )
     assert "No figures were found" in errors(batch_of(blank))[0]

@@ -7,7 +7,7 @@ TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
 figures            GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
 term_table         GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
-give_table         POST   302     404    404    404    404   404     404    404    404   | set    404   set    | in
+give_table         POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 import_reports     GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 import_reports     POST   422     404    404    404    404   404     404    404    404   | 422    404   422    | in
 returns_in         GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in

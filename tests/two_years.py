@@ -18,10 +18,12 @@ from evaluation.base.roster.models import Congress, Mandate, TableImport, Term
 from evaluation.base.roster.states import Level, Role
 from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, finalise_appraisal, reopen_appraisal
 from evaluation.outcomes.appraisal.models import Appraisal
-from evaluation.outcomes.points.actions import adopt_table, draw_up_table
+from evaluation.outcomes.points.actions import adopt_table, choose_sources, draw_up_table
 from evaluation.outcomes.points.importers import LedgerImporter
 from evaluation.outcomes.points.ledger.posting import count_year
+from evaluation.outcomes.points.ledger.questions import questions_of
 from evaluation.outcomes.points.schemes import presets
+from evaluation.outcomes.points.states import Source
 from evaluation.work.duty.actions.activities import plan_activity
 from evaluation.work.duty.actions.attendance import record_attendance
 from evaluation.work.duty.actions.records import add_record, strike_record
@@ -185,6 +187,11 @@ class TwoYears:
         for deed in deeds:
             deed.from_ledger, deed.stands = True, not is_undone
 
+    def count_both(self, year):
+        """The ledgers hold only what was not entered, so the clerk has both added."""
+        sources = {sides.choice.pk: Source.BOTH for sides in questions_of(self.congress, year)}
+        choose_sources(congress=self.congress, year=year, sources=sources, claims={}, by=self.clerk)
+
     def appraise(self, year):
         for term in self.congress.terms.filter(started_on__year__lte=year).order_by("number"):
             begun = begin_appraisal(congress=self.congress, year=year, term=term, scheme="rongchang", by=self.clerk)
@@ -200,6 +207,8 @@ def live_two_years(seed):
             for month in range(1, 13):
                 world.live_month(year, month)
             world.go_to(date(year + 1, 1, 5))
+            for counted in YEARS:
+                world.count_both(counted)
             for appraisal in world.appraisals:
                 reopen_appraisal(appraisal=appraisal, reason="补录", by=world.clerk)
                 finalise_appraisal(appraisal=appraisal, by=world.clerk)

@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 from evaluation.outcomes.points.models import YearScore
 from tests.e2e.conftest import Opens
 from tests.evaluation.outcomes.points.importing.test_corrected_ledger import CORRECTED, FIRST, HEAD
-from tests.evaluation.outcomes.points.office import adopt
+from tests.evaluation.outcomes.points.office import adopt, enter
 from tests.people import People
 from tests.tables import workbook
 
@@ -54,3 +54,19 @@ def test_a_corrected_ledger_shows_what_changes_and_replaces_the_first(
     assert scores.get().points == 11
     clerk.presses("撤销导入").presses("撤销导入")
     assert scores.get().points == 18
+
+
+def test_the_clerk_says_which_source_counts_and_changes_the_answer(people: People, desk: Opens, tmp_path: Path) -> None:
+    adopt(people)
+    enter(people, "station_duty")
+    clerk, scores = desk(people.insider), YearScore.objects.filter(mandate=people.deputy_mandate, year=2025)
+    (tmp_path / "台账.xlsx").write_bytes(workbook(HEAD, *FIRST))
+    clerk.opens("/points/ledger/?year=2025").page.locator("input[type=file]").set_input_files(tmp_path / "台账.xlsx")
+    clerk.presses("核对表格")
+    clerk.chooses("还是两者相加", "只计台账").presses("记住")
+    clerk.presses("导入台账")
+    assert scores.get().points == 18
+    clerk.opens("/points/?year=2025").presses("台账与记录")
+    clerk.page.get_by_label("两者相加", exact=True).check()
+    clerk.presses("保存").sees("已保存")
+    assert scores.get().points == 18 + 5

@@ -42,7 +42,8 @@ def upgrade(folder):
     known, day_of_the_run = json.loads((SCRATCH / "known.json").read_text()), timezone.now()
     files = _files()
     with time_machine.travel(datetime.fromisoformat(known["now"]) + timedelta(minutes=10), tick=False) as traveller:
-        migrate()
+        before = migrate()
+        unchanged.check_recount(before.get("points_yearscore", ()))
         assert _files().items() >= files.items(), "migrating has changed or removed a file"
         assert Job.objects.filter(state=Job.State.WAITING), "no stored job waits"
         if "unchanged" in known:
@@ -61,6 +62,7 @@ def upgrade(folder):
 
 
 def migrate():
+    """Migrate, check that nothing is lost, and return the tables as they were before."""
     before = read_tables()
     call_command("migrate", verbosity=0, interactive=False, skip_checks=True)
     assert not lacks_migrations("default")
@@ -71,6 +73,7 @@ def migrate():
     assert had <= have, "a plan has lost its process"
     assert_restart_changes_nothing(have, "the upgrade")
     assert not (missing := {f"files/{name}" for name in transfer.referenced_files()} - _files().keys()), missing
+    return before
 
 
 def do_jobs():

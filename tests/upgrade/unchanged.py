@@ -1,6 +1,7 @@
 """Checks that points, papers and saved columns are what a release recorded under "unchanged" in `known.json`."""
 
 from collections import defaultdict
+from decimal import Decimal
 from io import BytesIO
 
 from django.test import Client
@@ -14,6 +15,7 @@ from evaluation.outcomes.points.ledger.posting import count_year
 from evaluation.outcomes.points.models import YearScore
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
+from tests.walker.walker import undone
 from workflows.jobs.run import run_due
 
 
@@ -44,6 +46,19 @@ def check_after_jobs(recorded):
             count_year(congress, int(year))
     _check_points(recorded)
     _check_papers(recorded)
+
+
+def check_recount(scores):
+    """Count every year that has stored `scores` again. Each deputy has the same points. Nothing is kept."""
+    before, after = defaultdict(dict), defaultdict(dict)
+    for score in scores:
+        before[score["year"]][score["mandate_id"]] = Decimal(str(score["points"]))
+    with undone():
+        for congress, year in {(score["congress_id"], score["year"]) for score in scores}:
+            count_year(Congress.objects.get(pk=congress), year)
+        for score in YearScore.objects.all():
+            after[score.year][score.mandate_id] = score.points
+    _compare_years("points after a recount", before, after)
 
 
 def _check_session(cookies):

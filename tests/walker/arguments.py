@@ -363,6 +363,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         assessments.replace_assessment: {"mandate": Mandate.objects.get(deputy=people.other_leader.deputy_id)},
         assessments.set_delivery: {"delivery": "written", "reason": "住院"},
         tie_names.tie_names: {"ties": lambda row: dict(zip(bare_names(row), free_mandates(row), strict=False))},
+        points.choose_sources: {"year": 2026, "sources": {}, "claims": {}},
         points.draw_up_table: {"rules": points_presets()["default"]},
         points.edit_table: {"rules": points_presets()["default"]},
         points.enter_points: {"line": "station_duty"},

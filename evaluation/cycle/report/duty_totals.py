@@ -9,7 +9,7 @@ from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.seats.own_terms import OwnTerms
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.report.hooks import ONCE_EACH
+from evaluation.cycle.report.hooks import COUNTED_WORK
 from evaluation.cycle.report.queries import first_day_reported
 from evaluation.work.duty.kinds import Kind, Part
 from evaluation.work.duty.queries import verified
@@ -41,7 +41,7 @@ def duty_totals(plan: Plan, subjects: Sequence[Assessment], until: date) -> tupl
     holders = dict(Mandate.objects.filter(deputy__in=seated).values_list("pk", "deputy"))
     first = min(since.values())
     suggestions, activities, years = Counter[int](), Counter[int](), set[int]()
-    for fact in ONCE_EACH.answer(plan.congress, verified(plan.congress, first, until, list(holders))):
+    for fact in COUNTED_WORK.answer(plan.congress, verified(plan.congress, first, until, list(holders))):
         deputy, is_led = holders[fact.mandate_id], fact.kind == Kind.SUGGESTION and fact.part != Part.CO_SIGNER
         if fact.day >= since[deputy] and (is_led or fact.kind in _ACTIVITIES):
             (suggestions if is_led else activities)[seated[deputy].pk] += fact.quantity

@@ -19,8 +19,8 @@ if TYPE_CHECKING:
 # A deputy's open points from earlier years, one Chinese line each, for the top of a drafted report.
 OPEN_POINTS: Registry[Callable[[Assessment], Iterable[str]]] = Registry()
 
-# These facts of a deputy's work, without the rows of a ledger that repeat what is on record already.
-ONCE_EACH: Registry[Callable[[Congress, Iterable[Fact]], Iterator[Fact]]] = Registry()
+# Those of these facts that count: where a ledger and the records have the same item, the office has chosen.
+COUNTED_WORK: Registry[Callable[[Congress, Iterable[Fact]], Iterator[Fact]]] = Registry()
 
 # The results about this reader that the reader may see.
 OWN_RESULTS: Registry[Callable[[Membership], QuerySet[Any]]] = Registry()

@@ -13,7 +13,7 @@ from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.relations import of, reader
 from evaluation.cycle.report.from_records import VerifiedRecord
-from evaluation.cycle.report.hooks import ONCE_EACH
+from evaluation.cycle.report.hooks import COUNTED_WORK
 from evaluation.cycle.report.models import DutyReport
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.queries import verified
@@ -53,5 +53,5 @@ def deeds_of(assessment: Assessment) -> list[VerifiedRecord]:
             VerifiedRecord(
                 fact.kind, str(Kind(fact.kind).label), fact.day, fact.title, fact.quantity, fact.part, fact.opinions
             )
-            for fact in ONCE_EACH.answer(congress, verified(congress, first, today, list(own)))
+            for fact in COUNTED_WORK.answer(congress, verified(congress, first, today, list(own)))
         ]

@@ -6,7 +6,7 @@ It never includes leave, absence, points, bands, results or problems, which have
 from dataclasses import dataclass, field
 
 from evaluation.base.roster.models import Mandate
-from evaluation.outcomes.points.ledger.work import once_each
+from evaluation.outcomes.points.ledger.sources import counted
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.queries import facts_of
@@ -26,8 +26,8 @@ class PublicYear:
 def public_years(mandate: Mandate) -> list[PublicYear]:
     """The latest year first."""
     found = {known.year: PublicYear(known.year, known.came) for known in mandate.duty_years.all()}
-    counted = Record.objects.filter(mandate=mandate, state=RecordState.VERIFIED, kind__in=(*SUGGESTED, Kind.HONOUR))
-    for fact in once_each(mandate.deputy.congress, facts_of(counted.order_by("day", "pk"))):
+    records = Record.objects.filter(mandate=mandate, state=RecordState.VERIFIED, kind__in=(*SUGGESTED, Kind.HONOUR))
+    for fact in counted(mandate.deputy.congress, facts_of(records.order_by("day", "pk"))):
         year = found.setdefault(fact.day.year, PublicYear(fact.day.year))
         if fact.kind == Kind.HONOUR:
             year.honours.append(fact.title)

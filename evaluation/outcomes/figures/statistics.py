@@ -24,9 +24,10 @@ from evaluation.cycle.rectification.presenters.lists import named_counts
 from evaluation.cycle.rectification.problems.account import accounts_of, counts_of
 from evaluation.cycle.rectification.queries import FOLLOWED
 from evaluation.outcomes.figures.totals import totals_of
-from evaluation.outcomes.points.ledger.work import verified_records, work_by_year
+from evaluation.outcomes.points.ledger.sources import counted
+from evaluation.outcomes.points.ledger.work import verified_records, work_by_name
 from evaluation.work.duty.models import DutyYear, Record
-from evaluation.work.duty.queries import SUMS_OF_YEARS
+from evaluation.work.duty.queries import SUMS_OF_YEARS, facts_of
 from evaluation.work.duty.states import ActivityState
 from evaluation.work.station.models import Station, StationYear
 from evaluation.work.station.ratings.reception_days import reception_days
@@ -62,8 +63,7 @@ def _composition(congress: Congress, year: int) -> Iterator[Part]:
 def _participation(congress: Congress, year: int) -> Iterator[Part]:
     yield from _attendance(congress, year)
     records = verified_records(Record.objects.filter(congress=congress, day__year=year)).order_by("kind")
-    rows = records.values_list("kind", "item", "origin").annotate(Count("pk"))
-    if counts := work_by_year(congress, ((year, *row) for row in rows)).get(year):
+    if counts := work_by_name(congress, counted(congress, facts_of(records))):
         lines, total = counts.most_common(), counts.total()
         yield Part(_("Duty records, including ledgers: %(count)s") % {"count": total}, _of_all(lines, total))
 

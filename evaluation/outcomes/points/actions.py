@@ -1,8 +1,9 @@
 """Actions on points: adopting tables, importing ledgers, publishing quarters and taking entries back."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
+from itertools import chain
 from uuid import uuid4
 
 from django.db.models import Model, Sum
@@ -46,17 +47,27 @@ from evaluation.outcomes.points.ledger.entering import (
     set_replaced,
 )
 from evaluation.outcomes.points.ledger.posting import count_year, counts_quickly, lock_ledger
+from evaluation.outcomes.points.ledger.questions import ask_about, choices_waited_for, questions_of
 from evaluation.outcomes.points.ledger.sealing import seal
-from evaluation.outcomes.points.models import Entry, LedgerImport, PointsTable, Quarter, QuarterLine, YearScore
+from evaluation.outcomes.points.models import (
+    Entry,
+    LedgerImport,
+    PointsTable,
+    Quarter,
+    QuarterLine,
+    SourceChoice,
+    YearScore,
+)
 from evaluation.outcomes.points.queries import attendance_in, counted_mandates, table_of
 from evaluation.outcomes.points.reach import dead_lines
 from evaluation.outcomes.points.rules import LEAST_MONTHS, ZERO, Table, ranks_of
 from evaluation.outcomes.points.schemes import table_data
-from evaluation.outcomes.points.states import TableState
+from evaluation.outcomes.points.states import ANSWERS, TableState
 from evaluation.outcomes.points.terms import months_served
 from evaluation.outcomes.points.transitions import (
     ADOPT,
     ASK_TO_PUBLISH,
+    CHOOSE_SOURCES,
     COUNT,
     DISCARD,
     DRAW_UP,
@@ -70,11 +81,14 @@ from evaluation.outcomes.points.transitions import (
     WITHDRAW_QUARTER,
 )
 from evaluation.work.duty.errors import DayAhead
-from evaluation.work.duty.models import Month, Record
+from evaluation.work.duty.models import Activity, Attendance, Month, Record
+from evaluation.work.duty.queries import attended, facts_of
 from evaluation.work.duty.records.adding import month_of
 from evaluation.work.duty.records.mandates import mandate_on
-from evaluation.work.duty.states import RecordState
-from evaluation.work.duty.transitions import DELETE_RECORD
+from evaluation.work.duty.states import ActivityState, RecordState
+from evaluation.work.duty.transitions import ADD, COUNT_AT_ONCE, DELETE_RECORD, RECORD_ATTENDANCE, VERIFY
+
+ARRIVALS = frozenset(step.name for step in (ADD, VERIFY, COUNT_AT_ONCE, RECORD_ATTENDANCE))
 
 # -- Drafting and adopting points tables.
 
@@ -169,15 +183,20 @@ def import_ledger(
     by: Membership,
     replaces: Replaced | None = None,
     years: Iterable[int] = (),
+    choices: Sequence[SourceChoice] = (),
 ) -> Logged[LedgerImport]:
     """Take in all rows or none. A long ledger is left to a job, which shows its progress. Raises LedgerBusy.
 
-    A corrected ledger `replaces` earlier records, which are of these `years`.
+    A corrected ledger `replaces` earlier records, which are of these `years`. The unsaved `choices` say what
+    counts of the ledger's items.
     """
     if congress.ledger_imports.filter(counts_since=None, undone_at=None).exists():
         raise LedgerBusy
-    years = sorted({*years, *(int(row.day[:4]) for row in rows)})
+    years = sorted({*years, *(int(row.day[:4]) for row in rows), *(choice.first_day.year for choice in choices)})
     imported = LedgerImport.objects.create(congress=congress, rows=list(rows), years=years, replaces=replaces, by=by)
+    for choice in choices:
+        choice.ledger = imported
+        choice.save()
     if len(rows) + _size_of(replaces) <= AT_ONCE:
         enter_rows(imported)
         count_again(congress, years, imported.source)
@@ -208,6 +227,43 @@ def withdraw_ledger(imported: LedgerImport, by: Membership) -> None:
     todos.refresh(Month, list(disputed))
     is_long = withdrawn + _size_of(imported.replaces) > AT_ONCE
     count_again(imported.congress, imported.years, f"{imported.source}undone", later=is_long)
+
+
+@action(CHOOSE_SOURCES)
+def choose_sources(
+    *, congress: Congress, year: int, sources: Mapping[int, str], claims: Mapping[str, bool], by: Membership
+) -> Logged[None]:
+    """Store what counts, by the ID of each choice, and whether approved `claims` count beside a ledger, by key."""
+    lock_ledger(congress)
+    changed = {}
+    for sides in questions_of(congress, year):
+        choice = sides.choice
+        before, keys = (choice.source, choice.claims), [claim.key for claim in sides.claims]
+        if (source := sources.get(choice.pk)) in ANSWERS and source != choice.source:
+            choice.source, choice.claims = source, dict.fromkeys(keys, False)  # its total included them
+        else:
+            choice.claims = choice.claims | {key: claims[key] for key in keys if key in claims}
+        if (choice.source, choice.claims) != before:
+            choice.save(update_fields=["source", "claims"])
+            changed[choice.line] = choice.source
+    if not changed:
+        return Logged(None, None)
+    count_again(congress, [year], f"sources:{uuid4().hex[:12]}")
+    return Logged(None, {"year": year, "rows": len(changed)})
+
+
+def ask_about_arrivals(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:
+    """Listens to the audit log: a record or attendance that waits for a choice of source makes a to-do at once.
+
+    What other apps record is found by the next count.
+    """
+    if action not in ARRIVALS:
+        return
+    keys = [target.pk for target in targets if isinstance(target, Record)]
+    activities = [target.pk for target in targets if isinstance(target, Activity)]
+    records = Record.objects.filter(pk__in=keys, state=RecordState.VERIFIED)
+    attendances = Attendance.objects.filter(activity__in=activities, activity__state=ActivityState.HELD)
+    ask_about(choices_waited_for(by.congress_id, chain(facts_of(records), attended(attendances))))
 
 
 def count_again(congress: Congress, years: Iterable[int], key: str, *, later: bool = False) -> None:

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 from functools import cache, lru_cache, partial
-from typing import Any, ClassVar, cast
+from typing import Any, cast
 
 from django.db.models import Q, QuerySet
 from django.urls import reverse
@@ -28,20 +28,19 @@ from evaluation.base.roster.importing.differences import Row
 from evaluation.base.roster.importing.importer import Saved, check_not_built_on, year_of_most
 from evaluation.base.roster.importing.on_record import OnRecord
 from evaluation.base.roster.importing.replacing import History, Replacement, ReplacingImporter
-from evaluation.base.roster.models import Congress, Mandate, Membership, TableImport
+from evaluation.base.roster.models import Mandate, Membership, TableImport
 from evaluation.base.table_reader.cells import NOTHING
+from evaluation.base.table_reader.findings import Findings
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Reading, Record
 from evaluation.outcomes.points.actions import import_ledger, withdraw_ledger
 from evaluation.outcomes.points.appraised import too_late_for_appraisal
 from evaluation.outcomes.points.counting import ALL_SO_FAR, CENT, WORTHLESS
 from evaluation.outcomes.points.errors import NoTable
-from evaluation.outcomes.points.importing.colleagues import meet_colleagues, without_corrected
 from evaluation.outcomes.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
-from evaluation.outcomes.points.importing.doubts import mark_sums, name_identical, without_deleted, without_missed
+from evaluation.outcomes.points.importing.coverage import ask_about_sources, choices_for
+from evaluation.outcomes.points.importing.doubts import name_identical, without_deleted
 from evaluation.outcomes.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
-from evaluation.outcomes.points.importing.listed import ask_about_listed, mark_further
-from evaluation.outcomes.points.importing.near_days import put_on_activity_days
 from evaluation.outcomes.points.importing.on_record import rows_on_record
 from evaluation.outcomes.points.importing.own_totals import OwnTotals, ScoredRow, Stored
 from evaluation.outcomes.points.importing.periods import period_in
@@ -52,21 +51,20 @@ from evaluation.outcomes.points.importing.shared_rows import (
     shared_with,
     sharing_after,
 )
-from evaluation.outcomes.points.importing.within_sums import ask_about_sums, mark_forgotten
+from evaluation.outcomes.points.importing.twins import same_work
 from evaluation.outcomes.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
-from evaluation.outcomes.points.models import LedgerImport, Quarter
+from evaluation.outcomes.points.ledger.sources import choices_in_force
+from evaluation.outcomes.points.ledger.titles import PERIOD, months_in, unmarked
+from evaluation.outcomes.points.models import LedgerImport, Quarter, SourceChoice
 from evaluation.outcomes.points.presenters.quarters import title_of
 from evaluation.outcomes.points.queries import rules_of, table_of
 from evaluation.outcomes.points.rules import CO_SIGNER, LEAD, OPENING, TOTALS_ALONE, Line, Table
 from evaluation.outcomes.points.schemes import line_for
 from evaluation.outcomes.points.transitions import IMPORT_LEDGER
-from evaluation.work.duty.attendance.summed_rows import SHARED_QUESTIONS
 from evaluation.work.duty.forms import READERS_OF_RECORDS
-from evaluation.work.duty.hooks import SCORED_ALIKE
 from evaluation.work.duty.kinds import OPENING_ITEM, Kind
 from evaluation.work.duty.models import Record as DutyRecord
 from evaluation.work.duty.records.mandates import MandatesByName, span_of
-from evaluation.work.duty.records.row_words import PERIOD, months_in, unmarked
 from evaluation.work.duty.states import Origin, Reason, RecordState
 from voting.count.scoring import decimal_text
 
@@ -94,15 +92,13 @@ class LedgerImporter(ReplacingImporter):
     kind = "kept-ledger"
     button = gettext_lazy("Import ledger")
     caution = format_lazy(
-        "{} {} {}",
-        gettext_lazy("The same deputy, item and day count only once, and so does a suggestion that is listed already."),
+        "{} {}",
         gettext_lazy("To correct a row, replace its import with the whole ledger."),
         READERS_OF_RECORDS,
     )
     instead_of_undoing = gettext_lazy("Under “Recent imports”, select “Replace with a corrected file”.")
     our_total = gettext_lazy("The same rows, counted here")
     totals_are = gettext_lazy("Points for the year")
-    shares: ClassVar[tuple[str, ...]] = SHARED_QUESTIONS
     overwrites = False
 
     def __init__(self, by: Membership, target: str = "") -> None:
@@ -114,6 +110,8 @@ class LedgerImporter(ReplacingImporter):
             raise NoTable(year=self.year)
         self.rows: list[ScoredRow] = []
         self._corrected: list[ScoredRow] = []  # as a replacement saves them
+        self._choices: list[SourceChoice] = []  # of the file, not yet saved
+        self._replaced_choices: list[SourceChoice] = []
         self._checked: Reading | None = None
         self._meaning = cache(partial(_find_meaning, self.rules))  # no cycle: a long reading is freed at once
 
@@ -149,10 +147,11 @@ class LedgerImporter(ReplacingImporter):
     def save(self, reading: Reading) -> Saved:
         IMPORT_LEDGER.lock(self.by, self.by.congress)
         listed = self.rows if reading is self._checked else self._rows_in(reading)
-        rows = self._unknown(listed)
+        self._find_stored(listed)  # again, now that nobody else can import
+        rows = self._added(listed)
         if not rows:
             return Saved(_("Nothing was added: every row had been imported before."))
-        imported = import_ledger(congress=self.by.congress, rows=rows, by=self.by)
+        imported = import_ledger(congress=self.by.congress, rows=rows, by=self.by, choices=self._choices)
         undo = {"import": imported.pk, "shared": sorted(records_behind(listed))}
         return Saved(_("Rows taken into the points ledger: %(count)s.") % {"count": len(rows)}, undo)
 
@@ -175,25 +174,49 @@ class LedgerImporter(ReplacingImporter):
 
     @staticmethod
     def _key(row: LedgerRow) -> Hashable:
-        return row.mandate, row.day, row.kind, row.item, row.role, _number(row.quantity)
+        return row.mandate, row.day, row.kind, row.item, row.role, _number(row.quantity), unmarked(row.title)
 
     def check_replacement(self, replacement: Replacement) -> None:
         self._check_figures(replacement.reading)
+        self._leave_out_same_work(replacement)
         compare_shared(replacement)
-        differences = replacement.differences
-        outgoing, incoming = [row.source for row in differences.outgoing], self._incoming(replacement)
-        self._ask_about_listed(replacement)
-        replacement.totals = changed_points(self.by.congress, outgoing, incoming)
+        outgoing, incoming = [row.source for row in replacement.differences.outgoing], self._incoming(replacement)
+        self._choose_for_replacement(replacement)
+        replacement.totals = changed_points(self.by.congress, outgoing, incoming, self._choices_afterwards())
         replacement.notes += self.issued({int(each.row.day[:4]) for each in (*outgoing, *incoming)})
 
-    def _ask_about_listed(self, replacement: Replacement) -> None:
-        """Also about unchanged rows: the list of suggestions may have come since."""
-        chosen, differences = {done.pk for done in replacement.replaced}, replacement.differences
-        keys = {f"record:{row.source.pk}" for row in replacement.stored if row.imported in chosen and not row.stays}
-        again = {each.stored.key: each for each in self._corrected if each.stored and each.stored.key in keys}
-        rows = {each.key: each for each in (*again.values(), *self._incoming(replacement))}
-        without = {*again, *(f"record:{row.source.pk}" for row in differences.outgoing)}
-        ask_about_listed(self.by.congress, self.rules, list(rows.values()), replacement.reading.findings, without)
+    def _leave_out_same_work(self, replacement: Replacement) -> None:
+        """Ask about the incoming rows that have a twin in another ledger, and leave out those that repeat it."""
+        differences, chosen = replacement.differences, {done.pk for done in replacement.replaced}
+        listed = records_behind(self._corrected)
+        others = (row.source for row in replacement.stored if row.imported not in {0, *chosen})
+        twins = [record for record in others if record.pk not in listed]
+        rows = [row.source for row in differences.incoming]
+        same = set()
+        for scored, twin in same_work(self.rules, rows, twins, replacement.reading.findings):
+            scored.stored = Stored(f"record:{twin.pk}", None)
+            same.add(scored.key)
+        differences.known += [row for row in differences.incoming if row.source.key in same]
+        differences.gone += [old for old, new in differences.changed if new.source.key in same]
+        differences.changed = [(old, new) for old, new in differences.changed if new.source.key not in same]
+        differences.new = [row for row in differences.new if row.source.key not in same]
+
+    def _choose_for_replacement(self, replacement: Replacement) -> None:
+        """The corrected ledger's choices of sources take the place of those of the replaced ones."""
+        congress, findings, chosen = self.by.congress, replacement.reading.findings, replacement.replaced
+        ledgers = [done.undo["import"] for done, owner in self.history() if owner in {each.pk for each in chosen}]
+        self._replaced_choices = list(choices_in_force(congress.pk).filter(ledger__in=ledgers))
+        self._choices = choices_for(congress, self._corrected, self._corrected, findings)
+        without = {f"record:{row.source.pk}" for row in replacement.differences.outgoing}
+        incoming = self._incoming(replacement)
+        replacement.notes += ask_about_sources(
+            congress, self._choices, incoming, findings, without=without, replaced=self._replaced_choices
+        )
+
+    def _choices_afterwards(self) -> list[SourceChoice]:
+        """Return all choices that hold once the file is saved."""
+        standing = choices_in_force(self.by.congress_id).exclude(pk__in=[each.pk for each in self._replaced_choices])
+        return [*standing, *self._choices]
 
     def _check_figures(self, reading: Reading) -> None:
         if any(each.points is not None or each.total is not None for each in self._corrected):
@@ -211,10 +234,15 @@ class LedgerImporter(ReplacingImporter):
         outgoing = replacement.differences.outgoing
         replaced, rows = replaced_by(replacement.differences, self._incoming(replacement))
         sharing, is_shared_otherwise = sharing_after(replacement, self._corrected)
-        if not (outgoing or rows or is_shared_otherwise):
+        replaced["choices"] = [choice.pk for choice in self._replaced_choices]
+        is_chosen_otherwise = _terms_of(self._choices) != _terms_of(self._replaced_choices)
+        if not (outgoing or rows or is_shared_otherwise or is_chosen_otherwise):
             return Saved("")
         years = {int(row.source.row.day[:4]) for row in outgoing}
-        imported = import_ledger(congress=self.by.congress, rows=rows, by=self.by, replaces=replaced, years=years)
+        years |= {choice.first_day.year for choice in self._replaced_choices}
+        imported = import_ledger(
+            congress=self.by.congress, rows=rows, by=self.by, replaces=replaced, years=years, choices=self._choices
+        )
         return Saved("", {"import": imported.pk, **sharing})
 
     def check_undo(self, done: TableImport) -> None:
@@ -246,20 +274,10 @@ class LedgerImporter(ReplacingImporter):
 
     def _rows_in(self, reading: Reading) -> list[ScoredRow]:
         rows = [self._scored(reading, record, row) for record in reading.records if (row := self._row(reading, record))]
-        put_on_activity_days(self.by.congress_id, self.rules, rows, reading.findings)
-        mark_forgotten(rows, reading.findings)
-        mark_sums(self.by.congress, rows, reading.findings)
-        self._unknown(rows)
-        if self.kind != BALANCES.kind and meet_colleagues(self.by, rows, reading.findings):
-            self._unknown(rows)
-        rows = without_corrected(self.by, self.kind, rows, reading.findings)
+        self._choices, self._replaced_choices = [], []
+        self._find_stored(rows)
         rows = without_deleted(self.by.congress_id, rows, reading.findings)
-        rows = without_missed(self.by.congress_id, self.rules, rows, reading.findings)
-        if self.kind != BALANCES.kind:
-            name_identical(rows, reading.findings)
-        ask_about_sums(self.by.congress, rows, reading.findings)
-        mark_further(rows, reading.findings.answers)
-        ask_about_listed(self.by.congress, self.rules, [each for each in rows if each.is_new], reading.findings)
+        self._ask_about_rows(reading, rows)
         if refused := sum(bool(each.row.refused) for each in rows if each.is_new):
             reason = _("Rows that are kept as refused claims and count nowhere: %(count)s.") % {"count": refused}
             reading.findings.warn("refused", 0, reason=reason)
@@ -270,19 +288,36 @@ class LedgerImporter(ReplacingImporter):
             self._compare(reading, rows)
         return rows
 
+    def _ask_about_rows(self, reading: Reading, rows: list[ScoredRow]) -> None:
+        """Ask what adding these rows needs to know. A replacement asks when it knows which rows go."""
+        name_identical(rows, reading.findings)
+        if reading.replacing or reading.errors or not rows:
+            return
+        self._take_for_stored(rows, reading.findings)
+        added = [each for each in rows if each.is_new]
+        self._choices = choices_for(self.by.congress, rows, added, reading.findings)
+        for note in ask_about_sources(self.by.congress, self._choices, added, reading.findings):
+            reading.findings.warn("refused", 0, reason=note)
+
+    def _take_for_stored(self, rows: list[ScoredRow], findings: Findings) -> None:
+        """Ask about the new rows that have a twin in an earlier import. One that is the same work becomes that row."""
+        listed, years = records_behind(rows), {each.day.year for each in rows}
+        stored = stored_rows(self.by.congress_id, self.history(), years, balances=False)
+        twins = (record for record in stored if record.imported and record.pk not in listed)
+        for scored, twin in same_work(self.rules, (each for each in rows if each.is_new), twins, findings):
+            scored.row, scored.stored, scored.is_new = twin.row, Stored(f"record:{twin.pk}", None), False
+
     def _scored(self, reading: Reading, record: Record, row: LedgerRow) -> ScoredRow:
         values: dict[str, Any] = record.values
-        is_inferred = not reading.cell(f"cell:{record.row}:quantity")
-        return ScoredRow(
-            record.row, values["name"], row, values["points"], values["total"], is_count_inferred=is_inferred
-        )
+        written = reading.cell(f"cell:{record.row}:item")
+        return ScoredRow(record.row, values["name"], row, values["points"], values["total"], written=written)
 
     def _compare(self, reading: Reading, rows: list[ScoredRow]) -> None:
         """Where the table would score rows otherwise, the office says once whose figures count."""
         chosen = reading.findings.answers.get(WHOSE_FIGURES)
         for each in rows if chosen == OF_LEDGER else ():
             each.row = _as_scored(each)
-        compared = OwnTotals(self.by.congress, self.rules, rows, reading.findings)
+        compared = OwnTotals(self.by.congress, self.rules, rows, reading.findings, choices=self._choices_afterwards())
         reading.totals[:] = OwnTotals(self.by.congress, self.rules, rows, reading.findings, alone=True).totals
         pairs = zip(compared.totals, reading.totals, strict=True)
         if other := [labelled(year.name, year.ours) for year, own in pairs if year.ours != own.ours]:
@@ -298,43 +333,26 @@ class LedgerImporter(ReplacingImporter):
         if compared.differing and chosen not in {OF_LEDGER, OF_TABLE}:
             reading.findings.error("refused", 0, "", **_whose_figures(compared), adding=1)
 
-    def _unknown(self, rows: list[ScoredRow]) -> list[LedgerRow]:
+    def _find_stored(self, rows: list[ScoredRow]) -> None:
         """A ledger grows through the year, and is imported again with its old rows. A struck row stays struck."""
-        days = [day for each in rows for day in (each.row.day, each.written_day) if day] or [self.today.isoformat()]
-        earlier = DutyRecord.objects.filter(
-            congress=self.by.congress_id, origin=Origin.LEDGER, day__range=(min(days), max(days))
-        ).exclude(state=RecordState.WITHDRAWN)
-        known: defaultdict[tuple[object, ...], list[Stored]] = defaultdict(list)
-        columns = "pk", "checked_points", "title", "mandate", "day", "kind", "item", "role", "quantity", "amount"
-        titles = {}
-        for pk, checked, title, mandate, day, *what, quantity, amount in (
-            earlier.order_by("pk").values_list(*columns).iterator()
-        ):
-            key = mandate, day.isoformat(), *what, Decimal(quantity) if amount is None else amount
-            known[key].append(Stored(f"record:{pk}", checked))
-            titles[f"record:{pk}"] = title
+        known: defaultdict[Hashable, list[Stored]] = defaultdict(list)
+        years = {each.day.year for each in rows} or {self.year}
+        for record in stored_rows(self.by.congress_id, (), years, balances=False):
+            checked = Decimal(record.row.checked) if record.row.checked else None
+            known[self._key(record.row)].append(Stored(f"record:{record.pk}", checked))
         for each in rows:
-            row = each.row
-            # earlier releases took no quantity from a row's words
-            quantities = (Decimal(row.quantity), *([Decimal(1)] if each.is_count_inferred else []))
-            dates = filter(None, (row.day, each.written_day))
-            keys = ((row.mandate, day, row.kind, row.item, row.role, number) for day in dates for number in quantities)
-            each.stored = next((known[key].pop(0) for key in keys if known[key]), None)
-        for each in rows:
-            # earlier releases took no role from the words of an item
-            if each.stored is None and (row := each.row).role in _ROLE_IN_ITEM:
-                alike = known[row.mandate, row.day, row.kind, row.item, "", Decimal(row.quantity)]
-                each.stored = next(
-                    (alike.pop(at) for at, old in enumerate(alike) if titles[old.key] == row.title), None
-                )
+            same = known.get(self._key(each.row))
+            each.stored = same.pop(0) if same else None
             each.is_new = each.stored is None
+
+    def _added(self, rows: list[ScoredRow]) -> list[LedgerRow]:
         return [each.row for each in rows if each.is_new]
 
     def _row(self, reading: Reading, record: Record) -> LedgerRow | None:
         values: dict[str, Any] = record.values
         name, day, item, quantity, role = (values[key] for key in ("name", "day", "item", "quantity", "role"))
         period = period_in(reading.cell(f"cell:{record.row}:day")) if day else ""
-        first = date(day.year, months_in(period, day)[0], 1) if period else day
+        first = date(day.year, months_in(period)[0], 1) if period else day
         if error := event_day_error(first):
             _refuse(reading, record, "day", error)
             return None
@@ -352,7 +370,7 @@ class LedgerImporter(ReplacingImporter):
             _refuse(reading, record, "quantity", _("Enter a quantity between 0.01 and 999."))
             return None
         title = str(values["note"] or written)
-        is_told = not period or (re.search(PERIOD, title) and months_in(title, day) == months_in(period, day))
+        is_told = not period or (re.search(PERIOD, title) and months_in(title) == months_in(period))
         title = clean_text((title if is_told else period + title)[:120], 120)
         if period:
             last = span_of(mandate, first, min(day, self.today))[1]
@@ -389,7 +407,6 @@ class BalancesImporter(LedgerImporter):
     """The target is a year, or the day of it up to which the balances cover everything."""
 
     kind = "balances"
-    shares = ()
     overwrites = True
     button = gettext_lazy("Import opening balances")
     our_total = gettext_lazy("After the import")
@@ -456,7 +473,19 @@ class BalancesImporter(LedgerImporter):
     def _incoming(self, replacement: Replacement) -> list[ScoredRow]:
         return [row.source for row in (*replacement.differences.incoming, *replacement.differences.known)]
 
-    def _unknown(self, rows: list[ScoredRow]) -> list[LedgerRow]:
+    def _find_stored(self, rows: list[ScoredRow]) -> None:
+        """A balance is compared when it is saved."""
+
+    def _ask_about_rows(self, reading: Reading, rows: list[ScoredRow]) -> None:
+        """A balance belongs to no item, so there is no source to choose."""
+
+    def _leave_out_same_work(self, replacement: Replacement) -> None:
+        """A balance is no piece of work."""
+
+    def _choose_for_replacement(self, replacement: Replacement) -> None:
+        """A balance belongs to no item, so there is no source to choose."""
+
+    def _added(self, rows: list[ScoredRow]) -> list[LedgerRow]:
         """A balance replaces the one before it, unless that is the same."""
         stored = stored_rows(self.by.congress_id, (), [self.year], balances=True)
         standing = {self._balance(each.row) for each in stored if each.state == RecordState.VERIFIED}
@@ -481,6 +510,10 @@ class BalancesImporter(LedgerImporter):
             str(record.values["points"]),
             OPENING.title,
         )
+
+
+def _terms_of(choices: Iterable[SourceChoice]) -> list[tuple[object, ...]]:
+    return sorted((each.first_day, each.last_day, each.line, each.source, each.mandates) for each in choices)
 
 
 def _role_in(item: str) -> str:
@@ -529,12 +562,5 @@ def _issued(congress_id: int, year: int) -> list[str]:
     return [note for note in notes if note]
 
 
-def _scored_alike(congress: Congress, year: int, kind: str) -> tuple[str, ...]:
-    table = table_of(congress, year)
-    line = table.rules.counting(kind) if table else None
-    return tuple(line.counts) if line else ()
-
-
 ISSUED_SINCE_IMPORT.register(_quarter_published)
 ISSUED_ABOUT_YEAR.register(_issued)
-SCORED_ALIKE.register(_scored_alike)

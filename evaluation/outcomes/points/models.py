@@ -8,7 +8,8 @@ from evaluation.base.core.codes import CodeField
 from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.outcomes.points.rules import Table
 from evaluation.outcomes.points.schemes import table_from
-from evaluation.outcomes.points.states import QuarterState, TableState
+from evaluation.outcomes.points.states import QuarterState, Source, TableState
+from evaluation.work.duty.models import Record
 
 
 class PointsTable(models.Model):
@@ -143,6 +144,49 @@ class LedgerImport(models.Model):
     def source(self) -> str:
         """How the `source` of its duty records begins."""
         return f"ledger:{self.pk}:"
+
+
+class SourceChoice(models.Model):
+    """What counts of one item, for the deputies and the period that a ledger covers. The latest choice prevails."""
+
+    ledger = models.ForeignKey(LedgerImport, models.CASCADE, related_name="choices")
+    table = models.ForeignKey(PointsTable, models.PROTECT, related_name="+")  # says which work belongs to the line
+    line = models.CharField(max_length=40)  # `rules.Line.code`
+    first_day = models.DateField()
+    last_day = models.DateField()  # of the same year
+    mandates = models.JSONField(default=list)  # the IDs of all mandates of the ledger's deputies
+    source = models.CharField(max_length=10, choices=Source, default=Source.NOT_ASKED)
+    # `Fact.key` → whether it counts beside the ledger: of approved claims, or of the records that the upgrade found
+    claims = models.JSONField(default=dict)
+    is_replaced = models.BooleanField(default=False)  # by a corrected ledger
+    is_asking = models.BooleanField(default=False)  # whether a record waits for an answer, as last counted
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.line} {self.first_day} {self.source}"
+
+    def covers(self, day: date) -> bool:
+        return self.first_day <= day <= self.last_day
+
+
+class CarriedCount(models.Model):
+    """How much of a fact counted with 0.6.0 or earlier, which matched a ledger's rows with records by itself.
+
+    It holds for as long as that `row` stands and the office has chosen no source. Only the upgrade writes these.
+    """
+
+    row = models.ForeignKey(Record, models.CASCADE, related_name="+")
+    key = models.CharField(max_length=60)  # `Fact.key` of the row, or of what took over the row's score
+    quantity = models.DecimalField(max_digits=8, decimal_places=2, null=True, blank=True)  # null: as recorded
+    points = models.DecimalField(max_digits=8, decimal_places=2, null=True, blank=True)  # null: by the table
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.key
 
 
 class Seal(models.Model):

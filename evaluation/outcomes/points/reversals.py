@@ -9,6 +9,7 @@ from evaluation.outcomes.points.presenters.quarters import title_of
 
 event_logged.connect(actions.count_without_deleted)
 event_logged.connect(actions.count_without_withdrawn)
+event_logged.connect(actions.ask_about_arrivals)
 register(
     Reversal(
         actions.take_back_adoption,

@@ -50,6 +50,7 @@ ENTER = Transition(
     back=Correction("duty.delete_record"),
 )
 IMPORT_LEDGER = of_congress("points.import_ledger", back=Correction("roster.undo_table_import"))
+CHOOSE_SOURCES = of_congress("points.choose_sources", back=REPEAT)
 
 COUNT = of_congress("points.count_now", back=NO_CHANGE)
 SHOW = of_congress("points.show_quarter", back=Undo("points.withdraw_quarter"))

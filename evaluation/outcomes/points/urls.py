@@ -1,6 +1,6 @@
 from django.urls import path
 
-from evaluation.outcomes.points.views import entering, ledger, ledgers, quarters, tables
+from evaluation.outcomes.points.views import entering, ledger, ledgers, quarters, sources, tables
 
 urlpatterns = [
     path("points/", ledger.points, name="points"),
@@ -8,6 +8,7 @@ urlpatterns = [
     path("points/enter/", entering.enter_points, name="enter_points"),
     path("points/ledger/", entering.import_ledger, name="import_ledger"),
     path("points/balances/", entering.import_ledger, {"balances": True}, name="import_balances"),
+    path("points/sources/<int:code>/", sources.points_sources, name="points_sources"),
     path("points/count/", ledger.count_now, name="count_now"),
     path("points/counting/", ledger.counting, name="counting"),
     path("points/quarters/", quarters.quarters, name="quarters"),

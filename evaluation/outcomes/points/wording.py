@@ -1,9 +1,11 @@
 """Points in words: how a line counts, why something was not counted in full, why a ledger cannot be read."""
 
 from collections.abc import Iterator
+from datetime import date
 from decimal import Decimal
 from typing import Protocol
 
+from django.utils.formats import date_format
 from django.utils.functional import Promise
 from django.utils.translation import get_language, gettext, pgettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
@@ -141,3 +143,9 @@ def with_quantity(title: str, quantity: Decimal, line: Line) -> str:
     """走访选民（3次）."""
     unit = pgettext("after a number", "half-day") if line.unit == "half_day" else UNITS[line.unit]
     return gettext("%(title)s (%(count)s × %(unit)s)") % {"title": title, "count": number(quantity), "unit": unit}
+
+
+def months_between(first: date, last: date) -> str:
+    """Return a period of whole months within one year, in words."""
+    months = {"first": date_format(first, "YEAR_MONTH_FORMAT"), "last": date_format(last, "YEAR_MONTH_FORMAT")}
+    return months["first"] if first.month == last.month else pgettext("months", "%(first)s to %(last)s") % months

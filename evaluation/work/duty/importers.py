@@ -1,9 +1,9 @@
 """Importing the attendance list of one activity, and a year's grid."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date, datetime, timedelta
-from typing import Any, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -31,18 +31,19 @@ from evaluation.work.duty.actions.attendance import attendance_on_record, marks_
 from evaluation.work.duty.actions.taking_back import delete_activity
 from evaluation.work.duty.attendance.grid import GridCell, grid_layout
 from evaluation.work.duty.attendance.grid_checking import GridActivity, GridCheck
-from evaluation.work.duty.attendance.missed import check_missed
-from evaluation.work.duty.attendance.near_days import Occasion, ledger_repeats, move_records, span_of_activity
+from evaluation.work.duty.attendance.near_days import span_of_activity
 from evaluation.work.duty.attendance.seating import count_list
 from evaluation.work.duty.attendance.sheet import ATTENDANCE
-from evaluation.work.duty.attendance.summed_rows import SHARED_QUESTIONS, retitle, stored_sums
 from evaluation.work.duty.attendance.sums import sum_up, sum_up_years
-from evaluation.work.duty.attendance.text import Mark
 from evaluation.work.duty.corrections import CHANGED, ImportedAttendance, StoredEntry, recount_activities
-from evaluation.work.duty.models import Activity, Attendance, DutyYear
+from evaluation.work.duty.models import Activity, Attendance, DutyYear, Record
 from evaluation.work.duty.queries import begun_in, start_of
+from evaluation.work.duty.records.adding import month_of
 from evaluation.work.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.work.duty.transitions import PLAN, RECORD_ATTENDANCE
+
+if TYPE_CHECKING:
+    from evaluation.work.duty.attendance.text import Mark
 
 KEEP, REMOVE = "保留", "删除"  # answers are kept, and read in either language
 NO_COLUMN = gettext_lazy("The spreadsheet has no column for it")
@@ -54,7 +55,6 @@ class AttendanceImporter(ReplacingImporter):
     kind = "attendance"
     button = gettext_lazy("Import attendance")
     caution = gettext_lazy("Anyone absent who has not asked for leave counts as absent without leave.")
-    shares = SHARED_QUESTIONS
     totals_are = gettext_lazy("Activities attended, in these spreadsheets")
 
     def __init__(self, by: Membership, target: str = "") -> None:
@@ -63,8 +63,6 @@ class AttendanceImporter(ReplacingImporter):
         RECORD_ATTENDANCE.permit(by, self.activity)
         self._marks: dict[int, Mark] = {}
         self._staying: set[int] = set()  # mandates whose entries a replacement leaves alone
-        self._moves: dict[int, date] = {}
-        self._sums: dict[int, str] = {}
 
     @property
     def layout(self) -> Layout:
@@ -78,11 +76,7 @@ class AttendanceImporter(ReplacingImporter):
         return attendance_on_record(reading, self.activity)
 
     def check(self, reading: Reading) -> None:
-        self._marks, activity = marks_in(reading, self.activity), self.activity
-        occasion = Occasion(activity.title, activity.kind, *span_of_activity(activity), _came(self._marks))
-        self._moves = ledger_repeats(self.by.congress, [occasion], reading.findings)
-        self._sums = stored_sums(self.by.congress, [occasion], reading.findings, self._moves)
-        check_missed(self.by.congress, [(occasion, self._marks)], reading.findings)
+        self._marks = marks_in(reading, self.activity)
 
     def save(self, reading: Reading) -> Saved:
         activity, _same = RECORD_ATTENDANCE.lock(self.by, self.activity)
@@ -90,9 +84,8 @@ class AttendanceImporter(ReplacingImporter):
         marks = {pk: mark for pk, mark in marks_in(reading, activity).items() if pk not in self._staying}
         record_attendance(activity=activity, by=self.by, marks=marks)
         changed = changes(before, snapshot(activity.attendances.all(), CHANGED))
-        ledger = {"ledger": move_records(self.by.congress, self._moves), "sums": retitle(self._sums)}
-        undo = {"state": state, "rows": changed, **ledger}
-        return Saved(_("Attendance recorded."), undo if changed or any(ledger.values()) else None)
+        undo = {"state": state, "rows": changed}
+        return Saved(_("Attendance recorded."), undo if changed else None)
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:  # noqa: ARG002 - `check` has read it
         imported = ImportedAttendance(history, lambda undo: [undo | {"activity": self.activity.pk}])
@@ -125,7 +118,6 @@ class GridImporter(ReplacingImporter):
     kind = "attendance-grid"
     button = gettext_lazy("Import attendance")
     caution = gettext_lazy("A new activity counts as half a day, unless its heading gives several days or “全天”.")
-    shares = SHARED_QUESTIONS
     totals_are = AttendanceImporter.totals_are
 
     def __init__(self, by: Membership, target: str = "") -> None:
@@ -135,8 +127,6 @@ class GridImporter(ReplacingImporter):
             raise NotAllowed(role=by.get_role_display())
         self.year = int(target)
         self.columns: list[GridActivity] = []
-        self._moves: dict[int, date] = {}
-        self._sums: dict[int, str] = {}
 
     @property
     def layout(self) -> Layout:
@@ -152,18 +142,13 @@ class GridImporter(ReplacingImporter):
 
     def check(self, reading: Reading) -> None:
         self.columns = GridCheck(reading, self.by.congress, self.year).run()
-        occasions = [_occasion(column) for column in self.columns]
-        self._moves = ledger_repeats(self.by.congress, occasions, reading.findings, adding=1)
-        self._sums = stored_sums(self.by.congress, occasions, reading.findings, self._moves)
-        check_missed(self.by.congress, [(_occasion(each), each.marks) for each in self.columns], reading.findings)
 
     def save(self, reading: Reading) -> Saved:  # noqa: ARG002 - `check` has read it
         PLAN.lock(self.by, self.by.congress)
         changed = [undo for undo in map(self._save_column, self.columns) if undo["rows"] or undo["dropped"]]
         counts = {"count": len(self.columns), "new": sum(column.activity is None for column in self.columns)}
         message = _("Attendance recorded for %(count)s activities, of which %(new)s are new.") % counts
-        ledger = {"ledger": move_records(self.by.congress, self._moves), "sums": retitle(self._sums)}
-        return Saved(message, {"activities": changed, **ledger} if changed or any(ledger.values()) else None)
+        return Saved(message, {"activities": changed} if changed else None)
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:
         """The entries; and the headings of activities that a grid made, which a corrected one may rename or move."""
@@ -204,10 +189,6 @@ class GridImporter(ReplacingImporter):
             row.source.activity for row, _listed in differences.staying if row.stays == str(NO_COLUMN)
         ):
             _ask_about_removing(activity, findings)
-        redated = {before.source.activity.pk for before, _after in differences.changed if not before.source.mandate}
-        occasions = [_occasion(column, redated) for column in self.columns]
-        vanished = {row.source.activity.pk for row in differences.gone if not row.source.mandate}
-        self._moves = ledger_repeats(self.by.congress, occasions, findings, redated | vanished)
         rows = (*differences.outgoing, *differences.incoming)
         replacement.notes = self.issued({span_of_activity(row.source.activity)[0].year for row in rows})
 
@@ -323,19 +304,13 @@ def _heading(activity: Activity, title: str, begins_at: datetime, ends_at: datet
     return Row(activity.pk, cells, _("Activity"), cells, StoredEntry(activity, 0), is_heading=True)
 
 
-def _occasion(column: GridActivity, redated: Collection[int] = ()) -> Occasion:
-    activity = column.activity
-    span = span_of_activity(activity) if activity and activity.pk not in redated else (column.first, column.last)
-    return Occasion(column.event.title, column.kind, *span, _came(column.marks))
-
-
-def _came(marks: dict[int, Mark]) -> set[int]:
-    return {pk for pk, mark in marks.items() if mark.presence in THERE}
-
-
 def _move_back(done: TableImport) -> None:
-    move_records(done.congress, {int(pk): date.fromisoformat(day) for pk, day in done.undo.get("ledger", {}).items()})
-    retitle({int(pk): title for pk, title in done.undo.get("sums", {}).items()})
+    """Give a ledger's rows back the days and titles that an import of 0.6.0 or earlier has changed."""
+    for pk, written in done.undo.get("ledger", {}).items():
+        day = date.fromisoformat(written)
+        Record.objects.filter(pk=pk).update(day=day, month=month_of(done.congress, day))
+    for pk, title in done.undo.get("sums", {}).items():
+        Record.objects.filter(pk=pk).update(title=title)
 
 
 def _invite(activity: Activity, mandates: Iterable[int]) -> None:

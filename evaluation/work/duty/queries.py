@@ -55,6 +55,7 @@ class Fact:
     role: str = ""
     amount: Decimal | None = None
     checked_points: Decimal | None = None
+    is_imported: bool = False  # whether it is a row of a ledger, and not points that were entered by hand
 
 
 def verified(congress: Congress, first: date, last: date, mandates: Collection[int] | None = None) -> Iterator[Fact]:
@@ -63,7 +64,14 @@ def verified(congress: Congress, first: date, last: date, mandates: Collection[i
     Pass `mandates` to process a large congress in batches.
     """
     of = {} if mandates is None else {"mandate__in": mandates}
-    yield from _attended(congress, first, last, of)
+    held = Attendance.objects.filter(
+        activity__congress=congress,
+        activity__state=ActivityState.HELD,
+        activity__begins_at__gte=start_of(first),
+        activity__begins_at__lt=start_of(last + timedelta(days=1)),
+        **of,
+    )
+    yield from attended(held)
     records = Record.objects.filter(
         month__congress=congress, day__range=(first, last), state=RecordState.VERIFIED, **of
     )
@@ -85,8 +93,9 @@ def facts_of(records: QuerySet[Record]) -> Iterator[Fact]:
         "role",
         "amount",
         "checked_points",
+        "source",
     )
-    for pk, mandate, kind, day, title, quantity, part, origin, item, role, amount, checked in rows.iterator():
+    for pk, mandate, kind, day, title, quantity, part, origin, item, role, amount, checked, source in rows.iterator():
         asked_for_opinions = origin == Origin.SELF or (origin == Origin.OFFICE and kind in WITH_OPINIONS)
         opinions = quantity if asked_for_opinions and kind != Kind.OPINION_COLLECTED else 0
         yield Fact(
@@ -103,17 +112,13 @@ def facts_of(records: QuerySet[Record]) -> Iterator[Fact]:
             role=role,
             amount=amount,
             checked_points=checked,
+            is_imported=origin == Origin.LEDGER and source is not None,
         )
 
 
-def _attended(congress: Congress, first: date, last: date, of: dict[str, Collection[int]]) -> Iterator[Fact]:
-    found = Attendance.objects.filter(
-        activity__congress=congress,
-        activity__state=ActivityState.HELD,
-        activity__begins_at__gte=start_of(first),
-        activity__begins_at__lt=start_of(last + timedelta(days=1)),
-        **of,
-    ).values_list(
+def attended(attendances: QuerySet[Attendance]) -> Iterator[Fact]:
+    """Yield the facts in these attendance rows."""
+    found = attendances.values_list(
         "pk",
         "mandate_id",
         "invited",

@@ -27,7 +27,6 @@ from evaluation.base.roster.models import Membership, TableImport
 from evaluation.base.roster.saving.undoing import Removal
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Overwritten, Reading, Record, read_records, records_of
-from evaluation.work.duty.records.repeats import count_later_rows
 from evaluation.work.suggestion.actions.correcting import (
     check_corrections_untouched,
     last_steps,
@@ -260,8 +259,6 @@ class SuggestionsImporter(ReplacingImporter):
         self._run(checking)
         if not reading.replacing:
             self._correct_by_number(reading, checking)
-        if warning := self._about_ledger():
-            reading.findings.warn("refused", 0, reason=warning)
 
     def _correct_by_number(self, reading: Reading, checking: ListCheck) -> None:
         """Let a list that is added correct the imported suggestions with its numbers and titles."""
@@ -292,14 +289,6 @@ class SuggestionsImporter(ReplacingImporter):
     def _run(self, checking: ListCheck) -> None:
         self.listed, self.updates, self._keys = checking.run(), checking.updates, checking.keys
 
-    def _about_ledger(self) -> str:
-        raised = [(mandate.pk, each.raised_on) for each in self.listed for mandate in each.mandates]
-        for each in self._corrections:
-            added = set(each.saved.mandates) - set(each.stored.particulars.mandates)
-            raised += [(mandate.pk, each.saved.raised_on) for mandate in added]
-        words = _("Later rows of the ledger that may be taken for these: %s. Upload it again to say which are not.")
-        return words % count if (count := count_later_rows(self.by.congress_id, raised)) else ""
-
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:  # noqa: ARG002 - `check` has read it
         """The list's own rows are compared by `check` and `check_replacement`."""
         return ListComparison(cast("ListCheck", self._checking), history).rows(), []
@@ -313,7 +302,6 @@ class SuggestionsImporter(ReplacingImporter):
         replacement.differences = self._compare(reading, pairs, lacking)
         replacement.totals = replacement.differences.totals(replaced)
         replacement.notes = self.issued(self._years | {row.raised_on.year for row in self.listed})
-        replacement.notes += filter(None, [self._about_ledger()])
 
     def _compare(self, reading: Reading, pairs: dict[int, StoredSuggestion], lacking: Sequence[Row]) -> Differences:
         """Check the list again, each row beside the suggestion that it corrects. The `lacking` ones go if they can."""
@@ -395,7 +383,6 @@ class SuggestionsImporter(ReplacingImporter):
         message = _("Suggestions imported: %(made)s. Already recorded: %(known)s.") % counts
         if count := len(self.updates) + sum(bool(row.outcome) for row in self.listed):
             message += _(" Replies or ratings were recorded for %(count)s.") % {"count": count}
-        message = f"{message} {self._about_ledger()}".strip()
         if self._corrections:
             undo |= {"steps": self._added_steps, "corrected": last_steps(self._corrected)}
         return Saved(message, undo if self.listed or self.updates or self._keys or self._corrections else None)

@@ -30,6 +30,8 @@ import_ledger    GET    200     404    404    404    404   404     404    404   
 import_ledger    POST   422     404    404    404    404   404     404    404    404   | 422    404   422    | in
 import_balances  GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 import_balances  POST   422     404    404    404    404   404     404    404    404   | 422    404   422    | in
+points_sources   GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
+points_sources   POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 count_now        POST   409     404    404    404    404   404     404    404    404   | 409    404   409    | in
 counting         GET    set     404    404    404    404   404     404    404    404   | set    404   set    | in
 quarters         GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
@@ -47,6 +49,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     quarter = Quarter.objects.create(congress=people.town, year=2025, number=1, check_until=date(2099, 1, 1))
     return {name: {"code": draft.code} for name in names} | {
         "points_of": {"number": people.deputy_mandate.pk},
+        "points_sources": {"code": 2025},
         "quarter": {"code": quarter.code},
         "quarter_sheet": {"code": quarter.code},
         "publish_quarter": {"code": quarter.code},

@@ -8,7 +8,7 @@ from datetime import date
 from functools import cached_property
 from typing import Any, ClassVar
 
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 from django.db.models.functions import Coalesce
 from django.http import HttpResponse
 from django.utils import timezone
@@ -47,7 +47,6 @@ class BaseImporter(ABC):
     """
 
     kind: ClassVar[str]
-    shares: ClassVar[tuple[str, ...]] = ()  # how questions begin whose answers hold in whichever table they were given
 
     def __init_subclass__(cls) -> None:
         if hasattr(cls, "kind"):
@@ -76,8 +75,7 @@ class BaseImporter(ABC):
         return True
 
     def known_answers(self) -> QuerySet[KnownAnswer]:
-        ours = Q(*(Q(question__startswith=start) for start in self.shares), memory=self.memory, _connector=Q.OR)
-        return KnownAnswer.objects.filter(ours, congress=self.by.congress_id)
+        return KnownAnswer.objects.filter(congress=self.by.congress_id, memory=self.memory)
 
     def remembered(self) -> dict[str, str]:
         known = self.known_answers().values_list("question", "answer")

@@ -195,7 +195,8 @@ class ImportPage:
             own = [str(timezone.localdate().year - back) for back in (*range(YEARS_BACK + 1), -1)]
         choices = own or self._columns[str(findings[0].facts["field"])].choices
         proposed = self._earlier.get(key, str(findings[0].facts.get("proposed", "")))
-        return Question(key, label, [(word, word) for word in choices], proposed)
+        shown = str(findings[0].facts.get("shown", proposed))  # an importer's word prevails over earlier answers
+        return Question(key, label, [(word, word) for word in choices], shown)
 
     @property
     def column_questions(self) -> list[Question]:

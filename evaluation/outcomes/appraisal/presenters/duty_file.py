@@ -3,7 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
@@ -26,15 +26,17 @@ from evaluation.outcomes.appraisal.models import DeputyAppraisal
 from evaluation.outcomes.appraisal.presenters.file_year import FileYear
 from evaluation.outcomes.appraisal.presenters.term_years import TermYears, marginal_years, service_of, years_of
 from evaluation.outcomes.appraisal.queries import rows_visible_to
-from evaluation.outcomes.points.ledger.facts import ROLES
-from evaluation.outcomes.points.ledger.work import APART, ledger_lines, once_each, verified_records
+from evaluation.outcomes.points.ledger.entries import ROLES
+from evaluation.outcomes.points.ledger.sources import judged, reasons_not_counted
+from evaluation.outcomes.points.ledger.titles import period_of, subjects_in, unmarked
+from evaluation.outcomes.points.ledger.work import APART, ledger_lines, verified_records
 from evaluation.outcomes.points.models import Entry
 from evaluation.outcomes.points.rules import BASE, Line
+from evaluation.outcomes.points.states import SetAside
 from evaluation.outcomes.points.wording import LIMITS, number, with_quantity
 from evaluation.work.duty.kinds import Kind, Part
 from evaluation.work.duty.models import Attendance, Record
-from evaluation.work.duty.queries import Fact, facts_of
-from evaluation.work.duty.records.row_words import is_sum, only_counts, period_of, subjects_in, unmarked
+from evaluation.work.duty.queries import Fact, attended, facts_of
 from evaluation.work.duty.states import THERE, ActivityState, Answer, Origin, Presence
 from evaluation.work.suggestion.queries import PLANNED_WITHOUT_DAY
 from evaluation.work.suggestion.queries import visible_to as suggestions_visible_to
@@ -50,17 +52,14 @@ class _Score:
 
 
 def _with_quantity(fact: Fact) -> str:
-    title, quantity = fact.title, fact.opinions or fact.quantity
+    title, quantity = unmarked(fact.title), fact.opinions or fact.quantity
     if quantity in {0, 1, len(subjects_in(title))} or re.search(rf"(?<![\d第]){quantity}[次件条]", title):
         return title
     return _("%(title)s, quantity %(count)s") % {"title": title, "count": quantity}
 
 
-def _proposal(fact: Fact) -> str:
-    if fact.origin == Origin.LEDGER and only_counts(fact.title):
-        facts = {"kind": Kind(fact.kind).label, "count": fact.quantity}
-        return _("%(kind)s: %(count)s, without titles in the ledger") % facts
-    return _with_quantity(fact)
+def _period_of(fact: Fact) -> str:
+    return period_of(fact.title, fact.day) if fact.is_imported else ""
 
 
 def _part_of(fact: Fact) -> str:
@@ -113,16 +112,9 @@ class DutyFile:
         return self._term.reported[self.mandate.pk]
 
     @cached_property
-    def _as_recorded(self) -> list[Fact]:
-        return list(facts_of(verified_records(Record.objects.filter(held_with(self.mandate))).order_by("day")))
-
-    @cached_property
-    def _verified(self) -> list[Fact]:
-        """Each thing once. For a single piece of ordinary work, the posted points tell: that needs no new count."""
-        facts = self._as_recorded
-        anew = {fact.key: fact for fact in facts if fact.kind in APART or fact.quantity > 1 or is_sum(fact.title)}
-        work = [fact for fact in facts if fact.key not in anew and not self._repeats(fact)]
-        return [*work, *once_each(self.deputy.congress, anew.values())]
+    def _judged(self) -> list[tuple[Fact, SetAside | None]]:
+        records = verified_records(Record.objects.filter(held_with(self.mandate))).order_by("day")
+        return list(judged(self.deputy.congress_id, facts_of(records)))
 
     def _line_of(self, fact: Fact) -> Line | None:
         return self._lines(fact.day.year, fact.kind, fact.item, fact.origin, fact.role)
@@ -146,8 +138,8 @@ class DutyFile:
 
     def _records(self, years: dict[int, FileYear]) -> None:
         work: dict[tuple[int, str], list[Fact]] = defaultdict(list)
-        for fact in self._verified:
-            if (of_year := years.get(fact.day.year)) is None:
+        for fact, set_aside in self._judged:
+            if set_aside or (of_year := years.get(fact.day.year)) is None:
                 continue
             if fact.kind not in APART:
                 work[of_year.year, self._name_of(fact)].append(fact)
@@ -157,7 +149,7 @@ class DutyFile:
             elif fact.kind in PROPOSALS:
                 if fact.part == Part.CO_SIGNER:
                     of_year.co_signed.add(len(of_year.proposals))
-                of_year.proposals.append(_proposal(fact))
+                of_year.proposals.append(_with_quantity(fact))
                 of_year.untitled_proposals += fact.quantity - 1
         for (year, name), each in sorted(work.items(), key=lambda pair: -len(pair[1])):
             years[year].work.append(self._summed(name, each))
@@ -189,22 +181,23 @@ class DutyFile:
         marked = Attendance.objects.filter(held_with(self.mandate), activity__state=ActivityState.HELD).filter(
             Q(presence__in=THERE) | Q(presence=Presence.ABSENT)
         )
+        set_aside = reasons_not_counted(self.deputy.congress_id, attended(marked))
         rows = []
         for pk, begins, kind, title, presence, answer in marked.values_list(
             "pk", "activity__begins_at", "activity__kind", "activity__title", "presence", "answer"
         ):
             missed = pgettext("duty file", "on leave") if answer == Answer.EXCUSED else pgettext("duty file", "absent")
             marks: dict[str, str] = {Presence.ABSENT: missed, Presence.PARTLY: str(Presence.PARTLY.label)}
-            words = self._scored(title, f"attendance:{pk}", marks.get(presence, ""))
+            reason = set_aside.get(f"attendance:{pk}") or set_aside.get(f"attendance:{pk}:absent", "")
+            words = self._scored(title, f"attendance:{pk}", marks.get(presence, ""), reason)
             day = timezone.localdate(begins)
             rows.append((day, self._name_of_kind(day, kind) if presence in THERE else str(Kind(kind).label), words, ""))
-        left = {fact.key: fact.quantity for fact in self._verified}
         rows += [
-            (fact.day, self._name_of(fact), words, period_of(fact.title, fact.day))
-            for fact in self._as_recorded
+            (fact.day, self._name_of(fact), words, _period_of(fact))
+            for fact, why in self._judged
             # what is listed apart stands here too if the points table has it, so that the lines add up
             if fact.kind not in APART or (fact.kind != Kind.BREACH and self._scores[fact.key].limits)
-            if (words := self._told(fact, left.get(fact.key, 0)))
+            if (words := self._told(fact, why))
         ]
         return [
             DoneRow(day=day, kind=kind, title=title, period=period)
@@ -220,27 +213,21 @@ class DutyFile:
                 words = {"title": title, "state": pgettext("duty file", "points: %s") % number(points)}
                 yield max(day, self.since), BASE.title, _("%(title)s (%(state)s)") % words, f"{day.year}年"
 
-    def _told(self, fact: Fact, left: int) -> str:
-        """`left`: how much of it repeats nothing."""
-        fact, points = replace(fact, title=unmarked(fact.title)), self._scores[fact.key].points
-        if not left:
-            words = _("%(title)s (listed apart; the ledger's score differs by %(points)s)")
-            return words % {"title": fact.title, "points": number(points)} if points else ""
-        title = _with_quantity(fact)
-        if left < fact.quantity:
-            title = _("%(title)s, %(count)s besides those listed apart") % {"title": fact.title, "count": left}
-        return self._scored(title, fact.key, _part_of(fact))
+    def _told(self, fact: Fact, set_aside: SetAside | None) -> str:
+        """Return the words for a record. One that does not count is left out, unless it has points all the same."""
+        if not set_aside:
+            return self._scored(_with_quantity(fact), fact.key, _part_of(fact))
+        points = self._scores[fact.key].points
+        words = _("%(title)s (listed apart; the ledger's score differs by %(points)s)")
+        has_points = points and set_aside == SetAside.REPEATS
+        return words % {"title": unmarked(fact.title), "points": number(points)} if has_points else ""
 
-    def _scored(self, title: str, source: str, mark: str = "") -> str:
+    def _scored(self, title: str, source: str, *marks: str) -> str:
         score = self._scores[source]
         points = pgettext("duty file", "points: %s") % number(score.points) if score.points else ""
         limits = (str(words) for limit, words in LIMITS.items() if limit in score.limits.values())
-        notes = join_clauses(filter(None, (mark, points, *limits)))
+        notes = join_clauses(filter(None, (*marks, points, *limits)))
         return _("%(title)s (%(state)s)") % {"title": title, "state": notes} if notes else title
-
-    def _repeats(self, fact: Fact) -> bool:
-        """Whether it is a ledger's row that only repeats something else on record."""
-        return fact.origin == Origin.LEDGER and "twice" in self._scores[fact.key].limits.values()
 
     @cached_property
     def _scores(self) -> dict[str, _Score]:

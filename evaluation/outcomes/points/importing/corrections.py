@@ -22,16 +22,14 @@ from evaluation.outcomes.points.importing.own_totals import ScoredRow
 from evaluation.outcomes.points.ledger.entering import LedgerRow, Replaced
 from evaluation.outcomes.points.ledger.facts import done_in
 from evaluation.outcomes.points.ledger.posting import AT_ONCE
-from evaluation.outcomes.points.models import LedgerImport
-from evaluation.outcomes.points.queries import rules_of
+from evaluation.outcomes.points.ledger.titles import unmarked
+from evaluation.outcomes.points.models import LedgerImport, SourceChoice
+from evaluation.outcomes.points.queries import counted_mandates, rules_of
 from evaluation.outcomes.points.rules import ZERO, Table
 from evaluation.outcomes.points.wording import number
 from evaluation.work.duty.kinds import OPENING_ITEM
 from evaluation.work.duty.models import Decision, Record
-from evaluation.work.duty.records.row_words import is_sum, months_in, unmarked
 from evaluation.work.duty.states import Origin, RecordState
-
-POINTS_CELL = 5  # among the `Row.cells` of a ledger's row
 
 
 class StoredRow(NamedTuple):
@@ -117,11 +115,10 @@ class LedgerComparison:
 
     def _row(self, row: LedgerRow, source: object) -> Row:
         mandate, day, kind, item, role, quantity, title, checked, own, refused, why = row
+        title = unmarked(title)
         values = day, role, self._number(quantity), title, self._number(checked), self._number(own), refused, why
         cells = self._day(day), title, *self._described(kind, item, role, quantity, checked, own, why, title)
-        months = is_sum(title) and months_in(title, self._day(day))  # a sum is known by its period, not its day
-        when, title = (day[:4], months) if months else day, unmarked(title)
-        alike = (mandate, when, kind, item), (mandate, kind, item, title), (mandate, day, title)
+        alike = (mandate, day, kind, item), (mandate, kind, item, title), (mandate, day, title)
         return Row(self._key(row), values, self._names[mandate], cells, source, alike)
 
     def _describe(self, *written: str) -> tuple[str, ...]:
@@ -162,22 +159,29 @@ def replaced_by(differences: Differences, incoming: Sequence[ScoredRow]) -> tupl
 
 
 def changed_points(
-    congress: Congress, outgoing: Sequence[StoredRow], incoming: Sequence[ScoredRow]
+    congress: Congress,
+    outgoing: Sequence[StoredRow],
+    incoming: Sequence[ScoredRow],
+    choices: Sequence[SourceChoice] | None,
 ) -> list[ChangedTotal]:
-    """Each deputy's points for the year, from all sources, where they change."""
+    """Each deputy's points for the year, from all sources, where they change. `choices` are as in `done_in`."""
     years: dict[int, dict[int, list[ScoredRow]]] = defaultdict(dict)
     for row in (*(record.row for record in outgoing), *(scored.row for scored in incoming)):
         years[int(row.day[:4])][row.mandate] = []
+    for choice in choices or ():
+        if not choice.pk:  # the new ledger may cover other deputies or months
+            years[choice.first_day.year] |= {mandate: [] for mandate in choice.mandates}
     for scored in incoming:
         years[int(scored.row.day[:4])][scored.row.mandate].append(scored)
     without, names, totals = {f"record:{record.pk}" for record in outgoing}, names_by_mandate(congress.pk), []
     for year, people in sorted(years.items()):
-        rules, mandates = rules_of(congress, year), sorted(people)
+        held = counted_mandates(congress, year).values_list("pk", flat=True)
+        rules, mandates = rules_of(congress, year), sorted(people.keys() & set(held))
         for start in range(0, len(mandates), AT_ONCE):
             batch = mandates[start : start + AT_ONCE]
             now = {pk: count(rules, done.entries).points for pk, done in done_in(congress, year, batch, rules).items()}
             unsaved = (scored.fact for pk in batch for scored in people[pk] if not scored.row.refused)
-            for pk, done in done_in(congress, year, batch, rules, unsaved, without).items():
+            for pk, done in done_in(congress, year, batch, rules, unsaved, without, choices).items():
                 if (then := count(rules, done.entries).points) != now[pk]:
                     name = names[pk] + (f" {year}" if len(years) > 1 else "")
                     totals.append(ChangedTotal(name, number(now[pk]), number(then)))

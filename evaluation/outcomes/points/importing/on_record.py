@@ -9,9 +9,9 @@ from evaluation.base.roster.importing.on_record import OnRecord
 from evaluation.base.table_reader.records import Reading, Record
 from evaluation.outcomes.points.importing.corrections import stored_rows
 from evaluation.outcomes.points.ledger.entering import LedgerRow, Meaning
+from evaluation.outcomes.points.ledger.titles import unmarked
 from evaluation.outcomes.points.rules import Line
 from evaluation.work.duty.records.mandates import MandatesByName
-from evaluation.work.duty.records.row_words import unmarked
 
 MeaningOf = Callable[[str, str], tuple[Line, Meaning]]  # of an item and a role
 

@@ -3,8 +3,8 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from datetime import date
 from decimal import Decimal
-from functools import cache
 
 from django.utils.translation import gettext as _
 
@@ -16,8 +16,10 @@ from evaluation.base.table_reader.records import Comparison
 from evaluation.base.table_reader.rows import SHEET
 from evaluation.outcomes.points.counting import Award, Entry, count
 from evaluation.outcomes.points.ledger.entering import LedgerRow
-from evaluation.outcomes.points.ledger.facts import done_in, entry_of
+from evaluation.outcomes.points.ledger.entries import Items
+from evaluation.outcomes.points.ledger.facts import done_in
 from evaluation.outcomes.points.ledger.posting import AT_ONCE
+from evaluation.outcomes.points.models import SourceChoice
 from evaluation.outcomes.points.presenters.deputy import signed
 from evaluation.outcomes.points.rules import ZERO, Table
 from evaluation.outcomes.points.wording import LIMITS, number
@@ -45,31 +47,38 @@ class ScoredRow:
     points: Decimal | None = None
     total: Decimal | None = None
     is_new: bool = True
-    is_count_inferred: bool = False
     stored: Stored | None = None
-    written_day: str = ""  # where the row was put on the day of the activity that it repeats
-    question: str = ""  # of a suggestion: whether it is a further one
+    written: str = ""  # its cell for the item, which may name a period
 
     @property
     def key(self) -> str:
         return f"row:{self.place:020}"
 
     @property
+    def day(self) -> date:
+        return date.fromisoformat(self.row.day)
+
+    @property
     def fact(self) -> Fact:
-        columns = self.row.columns
-        del columns["own_points"]
-        return Fact(self.key, **columns)
+        return self.row.as_fact(self.key)
 
 
 class OwnTotals:
     """Counts a preview as the saved rows would be counted. `differing`: new rows that the table scores otherwise.
 
     `changed`: words for each row that was imported before and states other points than it has.
-    `alone`: count all rows, and nothing else that the system has.
+    `alone`: count all rows, and nothing else that the system has. `choices` are as in `done_in`.
     """
 
     def __init__(
-        self, congress: Congress, rules: Table, rows: Sequence[ScoredRow], findings: Findings, *, alone: bool = False
+        self,
+        congress: Congress,
+        rules: Table,
+        rows: Sequence[ScoredRow],
+        findings: Findings,
+        *,
+        alone: bool = False,
+        choices: Sequence[SourceChoice] | None = None,
     ) -> None:
         self.findings, self.differing, self._is_alone = findings, 0, alone
         self.first_differing: list[str] = []
@@ -79,7 +88,8 @@ class OwnTotals:
         for scored in rows:
             years[int(scored.row.day[:4])][scored.row.mandate].append(scored)
         for year, people in years.items():
-            for mandate, entries in _alone(rules, people) if alone else with_stored(congress, year, rules, people):
+            counted = _alone(rules, people) if alone else _with_stored(congress, year, rules, people, choices)
+            for mandate, entries in counted:
                 name = people[mandate][0].name + (f" {year}" if len(years) > 1 else "")
                 awards = count(rules, entries).awards
                 self._compare(name, people[mandate], awards)
@@ -90,11 +100,10 @@ class OwnTotals:
         by_key = {award.entry.key: award for award in awards if award.entry}
         for each in rows:
             stated = ZERO if each.row.refused else each.points
-            if each.stored is None or stated is None:
+            if each.stored is None or stated is None or (award := by_key.get(each.stored.key)) is None:
                 continue
-            award, checked = by_key.get(each.stored.key), each.stored.checked
-            has = award.points if award else ZERO
-            uncut = award.claimed if award and award.limited_by else has
+            has, checked = award.points, each.stored.checked
+            uncut = award.claimed if award.limited_by else has
             if stated not in {has, uncut if checked is None else checked}:
                 yield self._both(each, has, stated)
 
@@ -152,8 +161,7 @@ class OwnTotals:
                 elsewhere += difference
                 self._note(each, award.claimed if award else None)
             elif difference:
-                repeated = Decimal(each.row.quantity) - award.entry.quantity if award.entry else ZERO
-                self._note(each, award.points + repeated * award.line.worth(each.row.role))
+                self._note(each, award.points)
                 cause = LIMITS[award.limited_by] if award.limited_by else _("Scored otherwise by the points table")
                 causes[_("No score in the ledger") if each.points is None else str(cause)].append(
                     (each.place, difference)
@@ -180,20 +188,23 @@ class OwnTotals:
             }
 
 
-def with_stored(
-    congress: Congress, year: int, rules: Table, people: dict[int, list[ScoredRow]]
+def _with_stored(
+    congress: Congress,
+    year: int,
+    rules: Table,
+    people: dict[int, list[ScoredRow]],
+    choices: Sequence[SourceChoice] | None,
 ) -> Iterator[tuple[int, list[Entry]]]:
     mandates = list(people)
     for start in range(0, len(mandates), AT_ONCE):
         batch = mandates[start : start + AT_ONCE]
         unsaved = (each.fact for pk in batch for each in people[pk] if each.is_new and not each.row.refused)
-        yield from ((pk, done.entries) for pk, done in done_in(congress, year, batch, rules, unsaved).items())
+        years = done_in(congress, year, batch, rules, unsaved, choices=choices)
+        yield from ((pk, done.entries) for pk, done in years.items())
 
 
 def _alone(rules: Table, people: dict[int, list[ScoredRow]]) -> Iterator[tuple[int, list[Entry]]]:
-    counting, lines = cache(rules.counting), {line.code: line for line in rules.lines}
+    items = Items(rules)
     for mandate, rows in people.items():
-        entries = (
-            entry_of(each.fact, counting, line=lines.get(each.row.item)) for each in rows if not each.row.refused
-        )
+        entries = (items.entry_of(each.fact) for each in rows if not each.row.refused)
         yield mandate, [entry for entry in entries if entry]

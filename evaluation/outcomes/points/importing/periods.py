@@ -5,7 +5,7 @@ from calendar import monthrange
 from datetime import date
 
 from evaluation.base.table_reader.cells import squeezed
-from evaluation.work.duty.records.row_words import PERIOD, months_in
+from evaluation.outcomes.points.ledger.titles import PERIOD, months_in
 
 _CELL = re.compile(rf"(?=.)(?:(?P<year>20\d\d)年度?)?(?P<period>{PERIOD})?")
 
@@ -21,5 +21,5 @@ def end_of_period(cell: object, year: int) -> date | None:
     if not (found := _CELL.fullmatch(squeezed(cell))):
         return None
     year = int(found["year"] or year)
-    month = months_in(period_in(cell), date(year, 1, 1))[-1]
+    month = months_in(period_in(cell))[-1]
     return date(year, month, monthrange(year, month)[1])

@@ -5,19 +5,20 @@ from collections.abc import Callable, Iterator
 from datetime import date
 from decimal import Decimal
 from functools import cache, partial
-from typing import Any, NamedTuple, TypedDict, cast
+from typing import Any, NamedTuple, NotRequired, TypedDict, cast
 
 from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
 from evaluation.outcomes.points.ledger.posting import lock_ledger
-from evaluation.outcomes.points.models import LedgerImport
+from evaluation.outcomes.points.models import LedgerImport, SourceChoice
 from evaluation.outcomes.points.reach import KINDS
 from evaluation.outcomes.points.rules import CO_SIGNER, LEAD, Line, Table
 from evaluation.outcomes.points.schemes import presets
 from evaluation.work.duty.kinds import OPENING_ITEM, Kind, Part
 from evaluation.work.duty.models import Decision, Record
+from evaluation.work.duty.queries import Fact
 from evaluation.work.duty.records.adding import month_of
 from evaluation.work.duty.states import Origin, RecordState
 
@@ -69,12 +70,19 @@ class LedgerRow(NamedTuple):
             "own_points": Decimal(self.own) if self.own else None,
         }
 
+    def as_fact(self, key: str) -> Fact:
+        """Return the row as it will be counted once it is imported."""
+        columns = self.columns
+        del columns["own_points"]
+        return Fact(key, **columns, is_imported=True)
+
 
 class Replaced(TypedDict):
     """What a corrected ledger does to the records of earlier ones, at the moment when its own rows begin to count."""
 
     withdrawn: dict[str, list[int]]  # by the state that they had
     rescored: list[tuple[int, tuple[str, str], tuple[str, str]]]  # ID; `LedgerRow.checked` and `own` before and after
+    choices: NotRequired[list[int]]  # the IDs of the earlier ledgers' choices of sources
 
 
 def meaning_of(table: Table, line: Line, role: str = "", written: str = "") -> Meaning:
@@ -122,6 +130,7 @@ def set_replaced(replaced: Replaced | None, *, undo: bool = False) -> None:
     """A record that somebody has decided on in the meantime stays as it is."""
     if replaced is None:
         return
+    SourceChoice.objects.filter(pk__in=replaced.get("choices", ())).update(is_replaced=not undo)
     for state, keys in replaced["withdrawn"].items():
         before, after = (RecordState.WITHDRAWN.value, state) if undo else (state, RecordState.WITHDRAWN.value)
         for records in _in_batches(keys):

@@ -25,6 +25,7 @@ from evaluation.outcomes.points.counting import CENT, Score, count
 from evaluation.outcomes.points.errors import PointsSealed
 from evaluation.outcomes.points.ledger.facts import YearEntries, done_in
 from evaluation.outcomes.points.ledger.freshness import sources_of
+from evaluation.outcomes.points.ledger.questions import ask_only_about
 from evaluation.outcomes.points.ledger.reports import reports_owed
 from evaluation.outcomes.points.models import Entry, PointsTable, Seal, YearCount, YearScore
 from evaluation.outcomes.points.queries import counted_mandates, is_running, last_job, table_of
@@ -85,11 +86,14 @@ def count_year(congress: Congress, year: int, progress: Callable[[int, int], obj
         return 0
     everybody, not_held = _held_and_not(congress, year)
     began = {"counted_at": timezone.now(), "sources": sources_of(congress.pk, year)}
-    added = _clear(congress, year, table, not_held)
+    added, asking = _clear(congress, year, table, not_held), set[int]()
     for start in range(0, len(everybody), AT_ONCE):
         with transaction.atomic():
-            added += _count(congress, year, table, everybody[start : start + AT_ONCE])
+            batch = _count(congress, year, table, everybody[start : start + AT_ONCE])
+        added, asking = added + batch.entries, asking | batch.asking
         progress(min(start + AT_ONCE, len(everybody)), len(everybody))
+    with transaction.atomic():
+        ask_only_about(congress.pk, year, asking)
     YearCount.objects.update_or_create(congress=congress, year=year, defaults=began)
     return added
 
@@ -195,12 +199,20 @@ def counts_quickly(congress: Congress, year: int) -> bool:
     return counted_mandates(congress, year).count() <= WHILE_WAITING
 
 
-def _count(congress: Congress, year: int, table: PointsTable, mandates: Collection[int]) -> int:
+class Batch(NamedTuple):
+    """How many entries the count of some deputies added, and the IDs of the choices that their records wait for."""
+
+    entries: int
+    asking: set[int]
+
+
+def _count(congress: Congress, year: int, table: PointsTable, mandates: Collection[int]) -> Batch:
     """Count a batch of deputies. Without the lock, concurrent runs could post twice and a seal could miss entries."""
     lock_ledger(congress)
     rules = table.rules
     done = done_in(congress, year, mandates, rules)
     scores = {mandate: count(rules, of.entries) for mandate, of in done.items()}
+    asking = {choice for of in done.values() for choice in of.asking}
     posted = _posted(mandates, year)
     new = [
         {"mandate_id": mandate, "table_id": table.pk, "year": year, "limited_by": "", **values}
@@ -217,7 +229,7 @@ def _count(congress: Congress, year: int, table: PointsTable, mandates: Collecti
         YearScore.objects.filter(year=year, mandate__in=done.keys() - scores.keys()).delete()
         done = {mandate: YearEntries(of.entries, of.titles) for mandate, of in done.items()}
     _write_scores(year, table, scores, done)
-    return len(new)
+    return Batch(len(new), asking)
 
 
 def _post(entries: list[dict[str, Any]]) -> None:

@@ -10,6 +10,7 @@ from evaluation.cycle.plan.states import IN_FORCE, Participation
 from evaluation.outcomes.points.models import MeetingsOnlyYear
 from evaluation.work.duty.kinds import OPENING_ITEM, Kind
 from evaluation.work.duty.queries import Fact
+from evaluation.work.duty.states import Origin as RecordOrigin
 
 REPORTED = "report"  # the origin of such a fact
 TITLE = "在述职评议会上述职"
@@ -32,8 +33,8 @@ def reports_given(
 ) -> Iterator[Fact]:
     """Yield a fact for each report that was made in these seats in the year: by its day, if it has one.
 
-    `recorded` are the year's duty records. A report without a day is the same as a record of a report, and an
-    imported total includes an imported report.
+    `recorded` are the year's duty records. A record of a report stands for the report of its day, and for one without
+    a day. A ledger's row does not: the office chooses between the two. An imported total includes an imported report.
     """
     all_seats = Mandate.objects.filter(deputy__in=Mandate.objects.filter(pk__in=mandates).values("deputy"))
     reports = reports_of(all_seats, None, range(year - 1, year + 2))
@@ -41,12 +42,14 @@ def reports_given(
     if reports != at_meetings and MeetingsOnlyYear.objects.filter(congress=congress_id, year=year).exists():
         reports = at_meetings
     asked = set(mandates)
-    with_record = {fact.mandate_id for fact in recorded if fact.kind == Kind.REPORT_TO_VOTERS}
+    records = [fact for fact in recorded if fact.kind == Kind.REPORT_TO_VOTERS and not fact.is_imported]
+    with_record: set[tuple[int, date | None]] = {(fact.mandate_id, None) for fact in records}
+    with_record |= {(fact.mandate_id, fact.day) for fact in records if fact.origin != RecordOrigin.LEDGER}
     with_total = {fact.mandate_id for fact in recorded if fact.item == OPENING_ITEM}
     for report in reports:
         day = report.first_day or report.day
         is_of_year = (day.year if day else report.year) == year
-        is_recorded = day is None and report.mandate_id in with_record
+        is_recorded = (report.mandate_id, day) in with_record
         is_in_total = report.origin == Origin.IMPORTED and report.mandate_id in with_total
         if report.mandate_id in asked and is_of_year and not (is_recorded or is_in_total):
             yield _fact(report, day)

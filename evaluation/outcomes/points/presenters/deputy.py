@@ -19,8 +19,8 @@ from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.seats.levels import held_with, one_each
 from evaluation.base.roster.states import Role
-from evaluation.outcomes.points.counting import TWICE
 from evaluation.outcomes.points.ledger.facts import YearEntries, done_in
+from evaluation.outcomes.points.ledger.titles import period_of, unmarked
 from evaluation.outcomes.points.models import Entry, YearScore
 from evaluation.outcomes.points.presenters.years import YearTab, year_label
 from evaluation.outcomes.points.queries import addresses_of, duty_years, scores_of, table_of
@@ -29,7 +29,7 @@ from evaluation.outcomes.points.wording import LIMITS, number, with_quantity, wo
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.models import DutyYear, Record
 from evaluation.work.duty.records.adding import automatic_titles
-from evaluation.work.duty.records.row_words import period_of, unmarked
+from evaluation.work.duty.states import Origin
 
 MOST_ENTRIES = 12  # lines with more entries start collapsed
 
@@ -47,8 +47,7 @@ class LineOfYear:
     entries: list[Entry] = field(default_factory=list)
     links: Mapping[str, str] = field(default_factory=dict)
     asked: bool = False
-    repeats: Mapping[str, list[Entry]] = field(default_factory=dict)  # by an entry's key: rows that only repeat it
-    titles: Mapping[str, str] = field(default_factory=dict)  # by an entry's key, as recorded
+    titles: Mapping[str, str] = field(default_factory=dict)  # of a ledger's rows, by an entry's key
 
     @property
     def is_open(self) -> bool:
@@ -73,7 +72,6 @@ class LineOfYear:
                 "title": entry.title,
                 "points": signed(entry.points),
                 "note": label,
-                "repeats": [(row.title, self._link(row)) for row in self.repeats.get(entry.key, ())],
                 "period": period_of(self.titles.get(entry.key, ""), entry.day),
             }
 
@@ -177,55 +175,59 @@ class DeputyPage:
             for fact in sorted(self._done.uncounted, key=lambda fact: fact.day)
         ]
 
+    @property
+    def set_aside(self) -> list[dict[str, Any]]:
+        """Verified work in whose place another source counts."""
+        return [
+            {
+                "title": unmarked(fact.title),
+                "day": fact.day,
+                "why": why.label,
+                "link": self.links.get(":".join(fact.key.split(":")[:2]), ""),
+            }
+            for fact, why in sorted(self._done.set_aside, key=lambda pair: pair[0].day)
+        ]
+
     def _entries(self) -> Iterator[Entry]:
         """Yield the ledger's entries with today's day and title, which a correction changes without posting.
 
-        One that scored nothing and no longer holds has no counter-entry, and is left out. What a ledger repeats has
-        its corrections added up, as has the ledger's row: they depend on which of the two came first.
+        One that scored nothing and no longer holds has no counter-entry, and is left out. So are the entries of what is
+        set aside, which cancel out.
         """
-        repeated, shown = self._done.repeated, dict[object, Entry]()
-        paired = {*repeated, *(other.key for others in repeated.values() for other in others)}
         days = {(entry.key, entry.line): entry.day for entry in self._done.entries}
-        for entry in Entry.objects.filter(mandate=self.mandate, year=self.year):
+        posted = list(Entry.objects.filter(mandate=self.mandate, year=self.year))
+        balances = {fact.key: ZERO for fact, _why in self._done.set_aside}
+        for entry in posted:
+            if entry.key in balances:
+                balances[entry.key] += entry.points
+        for entry in posted:
             if day := days.get((entry.key, entry.line)):
                 entry.day, entry.title = day, self._done.titles.get(entry.key, entry.title)
-            place = (entry.key, entry.line) if entry.key in paired else entry.pk
-            if earlier := shown.get(place):
-                entry.points, entry.turn = entry.points + earlier.points, 0
-            if day or entry.points or earlier or entry.line == BASE.code:
-                shown[place] = entry
-        yield from shown.values()
+            if (day or entry.points or entry.line == BASE.code) and balances.get(entry.key) != ZERO:
+                yield entry
 
-    def _by_line(self) -> tuple[dict[str, list[Entry]], dict[str, list[Entry]]]:
-        """Return the entries under each line's code, and `LineOfYear.repeats`."""
+    def _by_line(self) -> dict[str, list[Entry]]:
+        """Return the entries under each line's code."""
         entries: dict[str, list[Entry]] = {}
-        repeats: dict[str, list[Entry]] = {}
         titles = automatic_titles(self.mandate)  # the ledger keeps a title that has since become confidential
-        repeated = self._done.repeated
-        surplus = {one.key: one.quantity for one in self._done.entries if one.key in repeated and one.role != TWICE}
-        whole = (entry for entry in self._done.entries if entry.key not in repeated)
-        several = {(entry.key, entry.line): entry.quantity for entry in whole if entry.quantity > 1}
+        several = {(entry.key, entry.line): entry.quantity for entry in self._done.entries if entry.quantity > 1}
         of_table = {line.code: line for line in (self.rules or TOTALS_ALONE).lines}
         for entry in sorted(self._entries(), key=lambda entry: (entry.day, entry.pk)):
             entry.title = unmarked(titles.get(":".join(entry.key.split(":")[:2]), entry.title))
             quantity = several.get((entry.key, entry.line)) if entry.line in of_table and not entry.turn else None
             if quantity and not re.search(rf"(?<![\d第]){number(quantity)}[次件条]", entry.title):
                 entry.title = with_quantity(entry.title, quantity, of_table[entry.line])
-            if left := surplus.get(entry.key):
-                entry.title = _("%(title)s, %(count)s more") % {"title": entry.title, "count": number(left)}
-            elif not entry.points and entry.key in repeated:
-                for other in repeated[entry.key]:
-                    repeats.setdefault(other.key, []).append(entry)
-                continue
             entries.setdefault(entry.line, []).append(entry)
-        return entries, repeats
+        return entries
 
     @property
     def headings(self) -> Iterator[tuple[str, str, list[LineOfYear]]]:
         """Yield each heading with its total and the lines that have entries. Lines from earlier tables come last."""
-        (entries, repeats), links = self._by_line(), self.links
-        as_checked = Record.objects.filter(held_with(self.mandate), day__year=self.year, checked_points__isnull=False)
-        checked = {f"record:{pk}" for pk in as_checked.values_list("pk", flat=True)} if entries else set()
+        entries, links = self._by_line(), self.links
+        records = Record.objects.filter(held_with(self.mandate), day__year=self.year, origin=Origin.LEDGER)
+        rows = list(records.values_list("pk", "title", "checked_points")) if entries else []
+        of_ledger = {f"record:{pk}": title for pk, title, _score in rows}
+        checked = {f"record:{pk}" for pk, _title, score in rows if score is not None}
         rules = (
             {line.code: words_of(line) for heading in self.rules.headings for line in heading.lines}
             if self.rules
@@ -249,8 +251,7 @@ class DeputyPage:
                     entries.pop(line.code),
                     links,
                     line.code == self.line,
-                    repeats,
-                    self._done.titles,
+                    of_ledger,
                 )
                 for line in done
             ]

@@ -13,10 +13,10 @@ from evaluation.base.table_reader.findings import Finding, Severity
 from evaluation.base.table_reader.layouts import POSTS, Column, Layout, read_number
 from evaluation.base.table_reader.records import ListReader, Reading, Record
 from evaluation.outcomes.points.counting import WORTHLESS, Entry
+from evaluation.outcomes.points.ledger.titles import PERIOD, TIMES, subjects_in
 from evaluation.outcomes.points.rules import Table
 from evaluation.outcomes.points.schemes import line_for, presets
 from evaluation.work.duty.kinds import ACTIVITY_WORDS, Kind
-from evaluation.work.duty.records.row_words import PERIOD, TIMES, kinds_in, subjects_in
 
 if TYPE_CHECKING:
     from datetime import date
@@ -138,9 +138,13 @@ def _likely_item(table: Table, written: str) -> str:
     """Only where the words say that somebody took part in one kind of activity, or made a suggestion."""
     if re.match("提[出交](?:代表)?建议[《“:：]", written):
         return line.title if (line := table.counting(Kind.SUGGESTION)) else ""
-    kinds = [kind for kind, words in ACTIVITY_WORDS.items() if re.search(words, written)]
+    kinds = _kinds_in(written)
     lines = [table.counting(kind) for kind in kinds if not re.search(_NOT_TAKING_PART, written)]
     return lines[0].title if lines and lines[0] and lines.count(lines[0]) == len(lines) else ""
+
+
+def _kinds_in(written: str) -> list[Kind]:
+    return [kind for kind, words in ACTIVITY_WORDS.items() if re.search(words, written)]
 
 
 def _count_from_words(reader: ListReader, record: Record, table: Table) -> None:
@@ -173,7 +177,7 @@ def _counts(pattern: str, words: str) -> list[Decimal]:
     """Of 共3次 or 3次，其中…, only the total. 视察、调研各1次 has two."""
     words = re.split(r"其中|(?<=[次条件])[(（]", words, maxsplit=1)[0]
     found = re.findall(f"[共计]{pattern}", words) or re.findall(pattern, words)
-    each = len(kinds_in(words)) if len(found) == 1 and re.search(f"各{pattern}", words) else 1
+    each = len(_kinds_in(words)) if len(found) == 1 and re.search(f"各{pattern}", words) else 1
     return [count for text in found * (each or 1) if (count := _quantity(text))]
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from django.db.models import QuerySet
+from django.db.models import Count, Q, QuerySet
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -18,6 +18,7 @@ from evaluation.base.roster.seats.terms import terms_in
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.points import actions
 from evaluation.outcomes.points.ledger.posting import bring_up_to_date
+from evaluation.outcomes.points.ledger.sources import choices_in_force
 from evaluation.outcomes.points.presenters.deputy import DeputyPage
 from evaluation.outcomes.points.presenters.years import YearTab, year_label
 from evaluation.outcomes.points.queries import is_running, last_job, scores_visible_to, table_of
@@ -25,6 +26,7 @@ from evaluation.outcomes.points.tables import ScoresTable
 from evaluation.outcomes.points.transitions import COUNT
 
 READERS = (Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER, Role.DEPUTY)
+CHOICES = {"all": Count("pk"), "asking": Count("pk", filter=Q(is_asking=True))}
 
 
 @require_safe
@@ -46,6 +48,7 @@ def points(request: MemberRequest) -> HttpResponse:
         "tabs": list(_tabs(by.congress_id, year, term)),
         "table_in_force": table_of(by.congress, year),
         "counts": COUNT.role_may(by),
+        "choices": choices_in_force(by.congress_id).filter(first_day__year=year).aggregate(**CHOICES),
         "job": job if is_running(job) else None,
     }
     table = ScoresTable(scores.filter(mandate__term=term) if len(terms) > 1 else scores, year)

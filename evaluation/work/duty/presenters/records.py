@@ -17,9 +17,10 @@ from evaluation.base.core.recording import (
 )
 from evaluation.base.core.transitions import allowed, may_record
 from evaluation.base.roster.models import Membership
+from evaluation.work.duty.hooks import WHY_NOT_COUNTED
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.models import Attendance, Record
-from evaluation.work.duty.queries import attended_by, invitations_of, records_visible_to
+from evaluation.work.duty.queries import attended_by, facts_of, invitations_of, records_visible_to
 from evaluation.work.duty.records.own_lines import ClaimableLine, claimable_lines
 from evaluation.work.duty.states import THERE, Answer, RecordState
 from evaluation.work.duty.transitions import ADD, CHECK, OBJECT, STRIKE, VERIFY, WITHDRAW
@@ -118,9 +119,16 @@ class MyDuty:
             yield Line(day, activity.title, Kind(activity.kind).label, url, *state_of(one))
 
     def _of_records(self, months: list[int]) -> Iterator[Line]:
-        for one in self.records.filter(day__month__in=months):
-            state, url = RecordState(one.state), reverse("record", args=[one.code])
-            yield Line(one.day, one.title, Kind(one.kind).label, url, MARKS[state], state.label)
+        records = self.records.filter(day__month__in=months)
+        set_aside = _why_not_counted(self.who.congress_id, records)
+        for record in records:
+            state = RecordState.NOT_COUNTED if f"record:{record.pk}" in set_aside else RecordState(record.state)
+            url = reverse("record", args=[record.code])
+            yield Line(record.day, record.title, Kind(record.kind).label, url, MARKS[state], state.label)
+
+
+def _why_not_counted(congress_id: int, records: QuerySet[Record]) -> dict[str, str]:
+    return WHY_NOT_COUNTED.answer(congress_id, facts_of(records.filter(state=RecordState.VERIFIED)))
 
 
 class RecordPage:
@@ -129,9 +137,16 @@ class RecordPage:
     def __init__(self, record: Record, reader: Membership) -> None:
         self.record, self.reader = record, reader
 
+    @cached_property
+    def why_not_counted(self) -> str:
+        """Return the reason if the record is verified, but another source counts in its place."""
+        if self.record.state != RecordState.VERIFIED:
+            return ""
+        return "".join(_why_not_counted(self.record.congress_id, Record.objects.filter(pk=self.record.pk)).values())
+
     @property
     def mark(self) -> str:
-        return MARKS[RecordState(self.record.state)]
+        return MARKS[RecordState.NOT_COUNTED if self.why_not_counted else RecordState(self.record.state)]
 
     @property
     def facts(self) -> list[tuple[str, object]]:

@@ -1,6 +1,6 @@
 """An office that starts in December: one answer on talks, a check that can end, and a ledger that shows."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 import time_machine
@@ -27,8 +27,6 @@ from evaluation.outcomes.figures.statistics import all_parts
 from evaluation.outcomes.points.models import YearScore
 from evaluation.outcomes.points.schemes import line_for, presets
 from evaluation.outcomes.points.wording import words_of
-from evaluation.work.duty.models import Record
-from evaluation.work.duty.records.adding import month_of
 from tests.evaluation.outcomes.appraisal.test_fixing import begin, row_of
 from tests.evaluation.outcomes.points.office import adopt, confirm, keep_points, points, upload
 from tests.factories import make_assessment, make_plan
@@ -112,31 +110,6 @@ def test_a_row_after_the_final_appraisal_is_warned_of_and_undo_is_no_longer_offe
     assert TableImport.objects.exclude(saved_at=None).count() == 2
     assert f"{office.deputy_mandate.deputy.name}的积分有变动" in client.get(page).text
     assert "不改变考核结果" in client.get(reverse("points", query={"year": 2025})).text
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("day", "note", "total"),
-    [
-        ("2025-12-01", "", 3), ("2025-02-01", "", 3), ("2025-01-29", "", 3), ("2025-01-28", "", 6),
-        ("2025-01-02", "关于修路的建议", 3), ("2025-03-02", "关于通水的建议", 6),
-    ],
-)  # fmt: skip
-def test_a_suggestion_in_the_ledger_and_in_the_list_scores_once(office, day, note, total):
-    raised = date(2025, 3, 1)
-    Record.objects.create(
-        congress=office.town,
-        mandate=office.deputy_mandate,
-        month=month_of(office.town, raised),
-        day=raised,
-        kind="suggestion",
-        title="关于修路的建议",
-        part="lead",
-        state="verified",
-        origin="office",
-    )
-    confirm(*ledger(office, (day, "代表建议", note)))
-    assert points(office) == total
 
 
 def test_a_line_says_that_co_signers_score_as_the_lead():

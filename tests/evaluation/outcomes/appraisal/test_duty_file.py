@@ -160,17 +160,6 @@ def test_a_zip_that_is_older_than_points_or_an_appraisal_says_so(people: People,
     assert warned() == [False, False]
 
 
-def test_a_suggestion_in_a_ledger_and_in_the_list_is_listed_once(people: People) -> None:
-    mandate, title, year = people.deputy_mandate, "关于修路的建议", timezone.localdate().year - 1
-    mandate.term.started_on = date(year, 1, 1)
-    adopt(people, year=year)
-    record(mandate=mandate, kind="suggestion", day=date(year, 3, 20), title=title, source="suggestion:1")
-    for number, written in enumerate(("提出关于修路的建议", "提出关于养老的建议")):
-        row = record(mandate=mandate, kind="suggestion", day=date(year, 3, 1), title=written, source=f"row:{number}")
-        Record.objects.filter(pk=row.pk).update(origin=Origin.LEDGER)
-    assert year_of(mandate, people, year).proposals == ["提出关于养老的建议", title]
-
-
 def test_a_ledgers_row_goes_by_its_item_and_gives_its_quantity(people):
     adopt(people, "shigu")
     enter(people, "station_duty")
@@ -202,15 +191,12 @@ def test_an_attended_activity_has_its_points(people):
     assert row.title == f"代表履职培训（{float(scored):g}分）"
 
 
-@pytest.mark.parametrize(("in_ledger", "in_list"), [(3, 0), (3, 1), (2, 2)])
-def test_a_ledgers_row_counts_as_many_suggestions_as_it_states(people, in_ledger, in_list):
-    mandate, day = people.deputy_mandate, date(2025, 5, 6)
+def test_a_ledgers_row_counts_as_many_suggestions_as_it_states(people):
+    mandate, day, in_ledger = people.deputy_mandate, date(2025, 5, 6), 3
     adopt(people)
     for kind in ("suggestion", "honour"):
         record(mandate=mandate, kind=kind, day=day, title="修路等", source=f"row:{kind}")
     Record.objects.update(origin=Origin.LEDGER, quantity=in_ledger)
-    for number in range(in_list):
-        record(mandate=mandate, kind="suggestion", day=day, title=f"建议{number}", source=f"suggestion:{number}")
     points(people)
     file = DutyFile(mandate, people.insider)
     assert [figure[2] for figure in file.figures][2:] == [in_ledger, in_ledger]
@@ -221,7 +207,7 @@ def test_a_ledgers_row_counts_as_many_suggestions_as_it_states(people, in_ledger
     assert sum(deed.quantity for deed in drafted if deed.kind == "suggestion") == in_ledger
     assert "《修路等》，共" not in str(paragraphs_by_item([], drafted))
     lines = [row.title for row in file.done if "建议" in row.kind]
-    assert sum(int(found[1]) if (found := re.search(r"(?:数量|还有)(\d)", line)) else 1 for line in lines) == in_ledger
+    assert sum(int(found[1]) if (found := re.search(r"数量(\d)", line)) else 1 for line in lines) == in_ledger
     listed = sum(float(scored) for row in file.done for scored in re.findall(r"([\d.]+)分", row.title))
     assert listed == sum(entry.points for entry in Entry.objects.filter(key__startswith="record:")) > 0
 

@@ -12,7 +12,6 @@ from evaluation.base.core.models import Recording, Scan
 from evaluation.base.core.recording import recording
 from evaluation.base.roster.models import Department
 from evaluation.work.duty.models import Record
-from evaluation.work.duty.records.adding import record
 from evaluation.work.suggestion.actions import departments, office, taking_back
 from evaluation.work.suggestion.figures.yearly import IN_TIME
 from evaluation.work.suggestion.importers import SuggestionsImporter
@@ -55,24 +54,6 @@ def test_a_suggestion_that_has_gone_on_is_corrected_but_not_deleted(people, cler
     assert clerk.get(preview.url).text.partition('id="changes"')[2].partition("</th>")[0].endswith(">编号")
     preview.replace()
     assert titles() == ["关于路灯的建议", BUS[1]]
-
-
-@pytest.mark.parametrize(
-    ("month", "title", "warns"), [(7, "提建议", True), (1, "提建议", False), (7, "关于养老的建议", False)]
-)
-def test_a_list_that_comes_after_the_ledger_warns_of_its_later_rows(people, clerk, month, title, warns):
-    record(mandate=people.deputy_mandate, kind="suggestion", day=date(2026, month, 14), title=title, source="row:1")
-    Record.objects.update(origin="ledger")
-    preview = upload(clerk, LAMPS)
-    assert ("积分台账中有1行" in clerk.get(preview.url).text) == warns
-    assert ("积分台账中有1行" in preview.add().summary) == warns
-
-
-def test_a_corrected_signer_is_warned_of_likewise(people, clerk):
-    record(mandate=people.deputy_mandate, kind="suggestion", day=date(2026, 7, 20), title="提建议", source="row:1")
-    Record.objects.update(origin="ledger")
-    upload(clerk, BUS).add()
-    assert "积分台账中有1行" in clerk.get(upload(clerk, (*BUS[:2], "唐小溪", BUS[3])).url).text
 
 
 def test_another_session_s_list_is_not_offered(clerk):

@@ -1,4 +1,4 @@
-"""A corrected ledger or grid replaces the earlier one, and one activity under two days counts once."""
+"""A corrected ledger or grid replaces the earlier one."""
 
 from dataclasses import replace
 from datetime import date
@@ -6,14 +6,12 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from evaluation.base.roster.actions.table_imports import keep_upload, save_upload
 from evaluation.base.roster.models import TableImport
 from evaluation.base.table_reader.namesakes import Namesake
 from evaluation.base.table_reader.records import read_records
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.points import actions
 from evaluation.outcomes.points.actions import enter_points, publish_quarter
-from evaluation.outcomes.points.importers import LedgerImporter
 from evaluation.outcomes.points.ledger import entering
 from evaluation.outcomes.points.ledger.sealing import broken_seal, seal
 from evaluation.outcomes.points.models import Entry
@@ -24,6 +22,7 @@ from evaluation.work.duty.actions.taking_back import delete_record
 from evaluation.work.duty.attendance.grid import grid_layout
 from evaluation.work.duty.attendance.near_days import SAME
 from evaluation.work.duty.models import Activity, Attendance, DutyYear, Record
+from tests.evaluation.outcomes.points.importing.files import RECORDS
 from tests.evaluation.outcomes.points.office import adopt, enter, points
 from tests.evaluation.outcomes.points.test_quarters import show
 from tests.people import sign_in
@@ -59,7 +58,7 @@ def grid(clerk, *rows):
 
 def test_a_lowered_score_a_corrected_day_and_a_deleted_row_lower_the_total_by_counter_entries(people, clerk):
     first = ledger(clerk, FIRST).add()
-    enter(people, "station_duty", day=date(2025, 8, 1))
+    enter(people, "station_duty", day=date(2025, 10, 1))
     assert points(people) == 18 + 5
     seal(people.town)
     posted = list(Entry.objects.values_list("pk", "points"))
@@ -143,41 +142,8 @@ def test_a_quantity_is_rounded_half_up(clerk):
     assert str(Record.objects.get().amount) == "1.13"
 
 
-@pytest.mark.parametrize(("answer", "expected"), [("同一次活动", 35), ("另一次活动", 70)])
-@pytest.mark.parametrize("ledger_first", [False, True])
-def test_a_session_under_its_first_and_its_last_day_is_a_question(people, clerk, ledger_first, answer, expected):
-    files = [lambda: grid(clerk, ("姓名", "1月20日人代会"), (ME, "√")), lambda: ledger(clerk, SESSION)]
-    first, second = files[::-1] if ledger_first else files
-    first().add()
-    preview = second()
-    assert not preview.post(confirm=preview.page.digest).page.can_add
-    done = preview.answer(answer).add()
-    assert points(people) == expected
-    ledger(clerk, SESSION).answer(answer).add()
-    assert points(people) == expected
-    assert (undo(clerk, done), points(people)) == (302, 35)
-
-
-def test_replacing_a_ledger_mends_a_session_that_scores_twice(people, clerk):
-    grid(clerk, ("姓名", "1月20日人代会"), (ME, "√")).add()
-    importer = LedgerImporter(people.insider, "2025")  # as an earlier release saved it, without the question
-    table = keep_upload(importer, "台账.csv", csv_of(HEAD, *SESSION))
-    save_upload(importer, table, importer.read(bytes(table.data)), None)
-    preview = ledger(clerk, SESSION).replacing().answer("同一次活动")
-    assert preview.page.changes.totals == [(ME, "70", "35")]
-    preview.replace()
-    assert points(people) == 35
-
-
-def test_a_row_on_the_day_of_another_attendance_is_no_question(clerk):
-    grid(clerk, ("姓名", "5月12日视察", "5月14日视察"), (ME, "√", "√")).add()
-    assert not ledger(clerk, [(ME, "5月14日", "参加视察或者执法检查", 4)]).page.value_questions
-
-
 def test_a_corrected_grid_moves_one_activity_removes_another_and_keeps_a_later_entry(people, clerk):
     first = grid(clerk, ("姓名", "1月20日人代会", "5月12日视察"), (ME, "√", "√"), ("苏映荷", "√", "√")).add()
-    del first.undo["ledger"]  # as 0.4.0 stored it
-    first.save()
     record_sentence(activity=Activity.objects.get(kind="session"), by=people.insider, line="苏映荷请假")
     preview = grid(clerk, ("姓名", "1月21日至22日人代会"), (ME, "√"), ("苏映荷", "√")).answer("同一次活动")
     assert "删除" not in dict(preview.changes), "the activity without a column stays until the clerk says otherwise"
@@ -285,10 +251,20 @@ def test_a_part_of_a_grid_renames_no_activity(clerk):
     assert Activity.objects.values_list("title", "came").get() == ("视察河道", 2)
 
 
-def test_a_row_that_repeats_an_activity_is_no_other_work_in_the_duty_file(people, clerk):
+def test_a_row_that_does_not_count_is_no_work_in_the_duty_file(people, clerk):
     grid(clerk, ("姓名", "1月22日人代会"), (ME, "√")).add()
-    ledger(clerk, [*SESSION, FIRST[0]]).add()
+    ledger(clerk, [*SESSION, FIRST[0]]).answer(RECORDS).add()
     assert points(people) == 35 + 5
     (work,) = (words for year in DutyFile(people.deputy_mandate, people.insider).years for words in year.work)
     assert "站" in work
     assert work.endswith("（1次）")
+
+
+def test_undoing_a_grid_of_an_earlier_release_restores_the_rows_that_it_changed(clerk):
+    ledger(clerk, SESSION).add()
+    done, row = grid(clerk, ("姓名", "1月20日人代会"), (ME, "√")).add(), Record.objects.get()
+    done.undo |= {"ledger": {row.pk: "2025-01-22"}, "sums": {row.pk: row.title}}  # as 0.6.0 stored it
+    done.save()
+    Record.objects.update(day=date(2025, 1, 20), title=f"{row.title}（合计）")
+    assert undo(clerk, done) == 302
+    assert Record.objects.values_list("day", "title").get() == (row.day, row.title)

@@ -16,6 +16,7 @@ from evaluation.outcomes.points.ledger.sealing import broken_seal, seal
 from evaluation.outcomes.points.models import Entry, LedgerImport, YearScore
 from evaluation.outcomes.points.schemes import presets
 from evaluation.work.duty.models import Record
+from tests.evaluation.outcomes.points.importing.files import open_questions
 from tests.evaluation.outcomes.points.office import adopt, confirm, enter, points, upload
 from tests.evaluation.outcomes.points.test_quarters import show
 from tests.people import sign_in
@@ -53,7 +54,7 @@ def receptions(*days):
 @pytest.mark.slow
 def test_eight_entries_in_their_own_words_give_68_and_are_undone_by_counter_entries(people, clerk):
     preview = upload(clerk, (*HEADING, "得分"), *(("唐小溪", day, words, worth) for day, words, worth, _line in SHIGU))
-    assert len(clerk.get(preview).context["page"].value_questions) == 6
+    assert len(open_questions(clerk.get(preview).context["page"])) == 6
     clerk.post(preview, {f"value:item:{words}": line for _day, words, _worth, line in SHIGU if line})
     assert not clerk.get(preview).context["page"].warnings
     assert not Record.objects.exists()
@@ -86,14 +87,6 @@ def test_a_ledger_that_has_grown_adds_only_its_new_rows(people, clerk):
     assert points(people) == 20
     undo(clerk)
     assert points(people) == 10
-
-
-@pytest.mark.slow
-def test_what_the_product_knows_too_counts_once_whichever_came_first(people, clerk):
-    enter(people, "station_duty", day=date(2025, 5, 1))
-    confirm(clerk, upload(clerk, HEADING, *receptions(1, 1, 2)))
-    enter(people, "station_duty", day=date(2025, 5, 2))
-    assert points(people) == 15
 
 
 @pytest.mark.slow

@@ -14,6 +14,7 @@ from openpyxl import Workbook
 from evaluation.base.core.audit import log_event
 from evaluation.base.roster.models import Deputy, Mandate, TableImport
 from evaluation.base.table_reader.records import read_records
+from evaluation.outcomes.points.importers import WHOSE_FIGURES
 from evaluation.outcomes.points.ledger import posting as ledger
 from evaluation.outcomes.points.ledger.freshness import sources_of
 from evaluation.outcomes.points.models import YearScore
@@ -25,6 +26,7 @@ from evaluation.work.duty.actions.records import add_record, check_record, verif
 from evaluation.work.duty.attendance.grid import grid_layout
 from evaluation.work.duty.models import Activity, Attendance, DutyYear, Record
 from evaluation.work.duty.queries import start_of
+from tests.evaluation.outcomes.points.importing.files import open_questions
 from tests.evaluation.outcomes.points.office import adopt, confirm, points
 from tests.people import make_deputy, sign_in
 from tests.tables import workbook
@@ -85,7 +87,7 @@ def upload(clerk, page, sheets):
 
 def answer(clerk, preview, choice):
     """Answer the only question, and return the new preview."""
-    (question,) = clerk.get(preview).context["page"].value_questions
+    (question,) = open_questions(clerk.get(preview).context["page"])
     assert (choice, choice) in question.choices
     return clerk.post(preview, {question.key: choice}, follow=True).context["page"]
 
@@ -151,17 +153,13 @@ def test_grid_and_ledger_together_give_the_hand_count_at_once_and_the_grid_can_b
 
 
 @pytest.mark.slow
-def test_a_checked_score_for_what_the_grid_has_too_counts_once(clerk):
-    confirm(
-        clerk,
-        upload(
-            clerk, "import_attendance_grid", {"考勤": [("姓名", "3月5日人代会", "5月1日视察"), ("唐小溪", "√", "√")]}
-        ),
-    )
-    preview = upload(
-        clerk, "import_ledger", {"台账": [("姓名", "日期", "项目", "得分"), ("唐小溪", "3月5日", "参加人代会", 30)]}
-    )
-    (total,) = answer(clerk, preview, "以台账为准").agreeing
+def test_a_ledger_that_counts_in_place_of_the_grid_keeps_its_checked_score(clerk):
+    grid = {"考勤": [("姓名", "3月5日人代会", "5月1日视察"), ("唐小溪", "√", "√")]}
+    confirm(clerk, upload(clerk, "import_attendance_grid", grid))
+    ledger = {"台账": [("姓名", "日期", "项目", "得分"), ("唐小溪", "3月5日", "参加人代会", 30)]}
+    preview = upload(clerk, "import_ledger", ledger)
+    clerk.post(preview, {WHOSE_FIGURES: "以台账为准"})
+    (total,) = answer(clerk, preview, "只计台账").agreeing
     assert (total.theirs, total.ours) == ("30", "30"), "the ledger is compared with its own rows"
     confirm(clerk, preview)
     assert shown_points(clerk) == {"唐小溪": 34}

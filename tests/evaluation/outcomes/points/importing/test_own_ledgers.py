@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from evaluation.work.duty.models import Record
-from tests.evaluation.outcomes.points.importing.test_ledger_sums import BY_TABLE, ME, OTHER
+from tests.evaluation.outcomes.points.importing.files import BY_TABLE, ME, OTHER, open_questions
 from tests.evaluation.outcomes.points.importing.test_two_ledgers import OWN, SHARED
 from tests.evaluation.outcomes.points.office import adopt, points
 from tests.people import sign_in
@@ -34,6 +34,15 @@ def standing():
     return Record.objects.filter(state="verified").count()
 
 
+@pytest.mark.parametrize("name", ["台账", "补充"])
+def test_a_second_ledger_of_one_row_is_added_under_any_name(clerk, name):
+    send(clerk, "台账", *OWN[0]).add()
+    preview = send(clerk, name, SHARED)
+    assert preview.page.replacement is None
+    preview.add()
+    assert standing() == len(OWN[0]) + 1
+
+
 @pytest.mark.usefixtures("imports")
 @pytest.mark.parametrize("first", [0, 1])
 def test_a_shared_row_goes_with_the_last_ledger_that_has_it(clerk, people, first):
@@ -59,16 +68,14 @@ def test_undoing_the_first_ledger_warns_of_the_other(clerk, imports):
 
 
 @pytest.mark.usefixtures("imports")
-@pytest.mark.parametrize("which", [0, 1])
 @pytest.mark.parametrize(("row", "total"), [(MOVED, BY_TABLE), ((*SHARED[:4], 6), 6)])
-def test_a_correction_in_one_ledger_stands_when_the_other_comes_again(clerk, people, which, row, total):
-    preview = send(clerk, which, *OWN[which], row).replacing().answer("以台账为准")
+def test_the_ledger_that_imported_a_shared_row_corrects_it_and_is_told_of_the_other(clerk, people, row, total):
+    preview = send(clerk, 0, *OWN[0], row).replacing().answer("以台账为准")
     (note,) = preview.page.replacement.notes
-    assert f"“{1 - which}.csv”中也有" in note
-    assert "对方" not in note
+    assert "“1.csv”中也有" in note
     preview.replace()
     assert (points(people), standing()) == (total, 13)
-    send(clerk, 1 - which, *OWN[1 - which], (*SHARED[:4], BY_TABLE)).answer("以更正后的为准", "以台账为准").replace()
+    send(clerk, 1, *OWN[1], row).answer("以台账为准").replace()
     assert (points(people), standing()) == (total, 13)
 
 
@@ -77,7 +84,7 @@ def test_a_correction_in_one_ledger_stands_when_the_other_comes_again(clerk, peo
 def test_a_ledger_takes_its_own_correction_back_unasked(clerk, which):
     send(clerk, which, *OWN[which], MOVED).replace()
     preview = send(clerk, which, *OWN[which], SHARED).replacing()
-    assert not preview.page.value_questions
+    assert not open_questions(preview.page)
     preview.replace()
     assert (Record.objects.filter(state="verified", day__day=6).count(), standing()) == (1, 13)
 

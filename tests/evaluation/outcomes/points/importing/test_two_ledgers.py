@@ -3,10 +3,11 @@
 import pytest
 from django.urls import reverse
 
-from tests.evaluation.outcomes.points.importing.test_ledger_sums import BY_TABLE, ME, OTHER, ledger
+from evaluation.outcomes.points.importing.twins import DIFFERENT, SAME
+from tests.evaluation.outcomes.points.importing.files import BY_TABLE, ME, OTHER, ledger, open_questions
 from tests.evaluation.outcomes.points.office import adopt, points
 from tests.people import sign_in
-from tests.replacing import Preview, undo
+from tests.replacing import undo
 
 pytestmark = pytest.mark.slow
 SHARED = ME, "11月6日", 1, "", ""
@@ -57,56 +58,32 @@ def test_a_row_can_move_to_the_other_ledger(clerks, people):
     assert points(people) == BY_TABLE
 
 
-@pytest.mark.parametrize(("answer", "times"), [("同一次活动", 1), ("另一次活动", 2)])
-def test_a_colleague_s_row_of_a_near_day_is_asked_about(clerks, people, answer, times):
+@pytest.mark.parametrize("way", ["add", "replace"])
+@pytest.mark.parametrize(("answer", "times"), [(SAME, 1), (DIFFERENT, 2)])
+def test_a_row_of_the_same_deputy_day_and_item_is_asked_about_once(clerks, people, way, answer, times):
     ledger(clerks[0], *OWN[0], SHARED).add()
-    rows = *OWN[1], (ME, "11月7日", 1, "视察水库", "")
-    ledger(clerks[1], *rows).answer(answer).add()
+    if way == "replace":
+        ledger(clerks[1], *OWN[1]).add()
+    rows = *OWN[1], (*SHARED[:3], "视察水库", "")
+    preview = ledger(clerks[1], *rows)
+    (question,) = open_questions((preview.replacing() if way == "replace" else preview).page)
+    assert ("“视察水库”" in question.label, question.proposed) == (True, "")
+    getattr(preview.answer(answer), way)()
     assert points(people) == times * BY_TABLE
     ledger(clerks[1], *rows[1:]).replace()
     assert points(people) == times * BY_TABLE
 
 
-@pytest.mark.usefixtures("imports")
-def test_the_second_clerk_corrects_its_score(clerks, people):
-    ledger(clerks[1], *OWN[1], (*SHARED[:3], "视察水库", 6)).answer("以台账为准").replace()
-    assert points(people) == 6
+def test_a_row_of_the_next_day_is_other_work(clerks, people):
+    ledger(clerks[0], SHARED).add()
+    ledger(clerks[1], (ME, "11月7日", *SHARED[2:])).add()
+    assert points(people) == 2 * BY_TABLE
 
 
 @pytest.mark.usefixtures("imports")
-@pytest.mark.parametrize("who", [0, 1])
-@pytest.mark.parametrize(("row", "left"), [((ME, "11月26日"), BY_TABLE), ((OTHER, "11月6日"), 0)])
-def test_either_clerk_corrects_its_day_or_name_and_is_told_of_the_other_ledger(clerks, people, who, row, left):
-    preview = ledger(clerks[who], *OWN[who], (*row, *SHARED[2:])).replacing()
-    assert "该表也需一并更正" in preview.page.replacement.notes[0]
+@pytest.mark.parametrize(("row", "times"), [((*SHARED[:4], 6), 1), ((ME, "11月26日", *SHARED[2:]), 2)])
+def test_the_second_clerk_cannot_correct_it_and_is_told_why(clerks, people, row, times):
+    preview = ledger(clerks[1], *OWN[1], row).replacing().answer("以台账为准")
+    assert f"{people.insider.user.name}导入的“表.csv”中也有这一行" in [row.why for row in preview.page.changes.rows]
     preview.replace()
-    assert points(people) == left
-
-
-@pytest.mark.usefixtures("imports")
-@pytest.mark.parametrize("who", [0, 1])
-@pytest.mark.parametrize(("answer", "times"), [("以同事更正的为准", 1), ("是另一件事，另行计入", 2)])
-def test_the_other_ledger_does_not_bring_the_uncorrected_row_back_unasked(clerks, people, who, answer, times):
-    ledger(clerks[who], *OWN[who], (ME, "11月26日", *SHARED[2:])).replace()
-    ledger(clerks[1 - who], *OWN[1 - who][1:], SHARED).answer(answer).replace()
     assert points(people) == times * BY_TABLE
-
-
-@pytest.mark.usefixtures("imports")
-@pytest.mark.parametrize("who", [0, 1])
-@pytest.mark.parametrize("score", [0, 6])
-@pytest.mark.parametrize("yields", [True, False])
-def test_a_corrected_score_stands_unless_the_other_clerk_insists(clerks, people, who, score, yields):
-    ledger(clerks[who], *OWN[who], (*SHARED[:4], score)).answer("以台账为准").replace()
-    assert points(people) == score
-    preview = ledger(clerks[1 - who], *OWN[1 - who], (*SHARED[:4], BY_TABLE))
-    preview.answer("以同事更正的为准" if yields else "仍照本表导入", "以台账为准").replace()
-    assert points(people) == (score if yields else BY_TABLE)
-
-
-@pytest.mark.usefixtures("imports")
-@pytest.mark.parametrize("who", [0, 1])
-def test_a_corrected_item_counts_once(clerks, people, who):
-    rows = ("项目", "姓名", "日期"), *(("视察", *row[:2]) for row in OWN[who]), ("捐资助学", *SHARED[:2])
-    Preview(clerks[who], reverse("import_ledger", query={"year": 2025}), rows).replace()
-    assert points(people) == 5

@@ -80,10 +80,12 @@ def _by_meaning(copies):
     """Their digests are of the lines, which are worded anew. What was outdated or accepted must still be.
 
     A feedback letter whose handover is noted may become right again: `work.py` says which.
+    A print that becomes the copy of a final step keeps its file, and was not sent before.
     """
     return [
         copy
         | {
+            "is_sent": bool(copy["is_sent"]) and not copy.get("final_step"),
             "outdated_digest": bool(copy["outdated_digest"]) and copy["kind"] != "feedback_letter",
             "accepted_digest": copy["accepted_digest"] and (True, copy["accepted_digest"] == copy["outdated_digest"]),
         }

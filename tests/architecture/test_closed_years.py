@@ -85,7 +85,7 @@ OUTLIVES = {
     "end_item", "escalate_item", "close_list", "confirm_resolved", "talks",
     "decide_problem", "take_back_decision", "approve_item", "take_back_approval", "unlist_item",
     "finish_item", "confirm_item", "unconfirmed_sheet",
-    "accept_dispute", "sign_off_items", "rule_on_disputes", "uphold_item", "take_back_ruling",
+    "accept_dispute", "decide_problems", "rule_on_disputes", "uphold_item", "take_back_ruling",
     "correct_item", "delete_item", "correct_talk", "delete_talk", "take_back_publication",
     "measures_sheet", "progress_sheet", "telling_sheet",
     # so does the deputy's word on a result, and the correction of a tally; the bundle stays as it is

@@ -6,7 +6,7 @@ from io import BytesIO
 
 from django.urls import reverse
 from PIL import Image
-from playwright.sync_api import FilePayload, Locator
+from playwright.sync_api import FilePayload, Locator, expect
 
 from evaluation.cycle.plan.models import Assessment
 from tests.e2e.browser import Visitor
@@ -17,8 +17,14 @@ def opens_list(visitor: Visitor, about: Assessment) -> Visitor:
     return visitor.opens(reverse("list_of_items", args=[about.code]))
 
 
-def _card(clerk: Visitor, problem: str) -> Locator:
-    return clerk.page.locator("section.card").filter(has=clerk.page.locator("label.check", has_text=problem))
+def row_of(clerk: Visitor, problem: str) -> Locator:
+    return clerk.page.locator("tbody").filter(has_text=problem)
+
+
+def declines(clerk: Visitor, problem: str, reason: str) -> None:
+    row = row_of(clerk, problem)
+    row.get_by_role("button", name="更多").click()
+    row.get_by_label("不列入的理由").fill(reason)
 
 
 def proposes(deputy: Visitor, about: Assessment, problems: Collection[str]) -> None:
@@ -37,20 +43,17 @@ def decides(
     clerk: Visitor, about: Assessment, worded: Mapping[str, str], not_taken_up: Mapping[str, str], latest: date
 ) -> None:
     """`worded`: what is listed → the office's words. `not_taken_up`: → the reason. No deadline stays after `latest`."""
-    opens_list(clerk, about).sees("才能办结清单")
+    opens_list(clerk, about).sees("才能办结清单").presses("确定处理意见").sees("晚于实施方案")
     for problem, wording in worded.items():
-        card = _card(clerk, problem)
-        card.get_by_role("checkbox").first.check()
-        card.get_by_label("问题表述").fill(wording)
-        deadline = card.get_by_label("完成时限")
-        if deadline.count() and deadline.input_value() > latest.isoformat():
+        row = row_of(clerk, problem)
+        deadline = row.get_by_label("完成时限")
+        if deadline.input_value() > latest.isoformat():
             deadline.fill(latest.isoformat())
+        row.locator("[name$=-problem]").fill(wording)
     for problem, reason in not_taken_up.items():
-        card = _card(clerk, problem)
-        card.locator("summary").click()
-        card.get_by_label("不列入整改的理由").fill(reason)
-        card.get_by_label("理由告知代表和群众").check()
-    clerk.looks().presses("保存处理意见").sees("处理意见已保存").sees_not("待审定")
+        declines(clerk, problem, reason)
+        row_of(clerk, problem).get_by_label("理由告知代表和群众").check()
+    clerk.looks().presses("保存").sees("处理意见已保存").sees_not("待审定")
 
 
 def hands_in(deputy: Visitor, about: Assessment, problem: str, words: str, photos: int = 0) -> None:
@@ -82,7 +85,8 @@ def disputes(voter: Visitor, code: str, note: str) -> None:
 
 
 def upholds(clerk: Visitor, about: Assessment, reason: str) -> None:
-    clerk.opens("/").presses("群众反映问题还没有解决").sees("核实情况")
+    clerk.opens("/").presses("群众反映问题还没有解决")
+    expect(clerk.page.get_by_label("核实情况")).to_be_visible()
     opens_list(clerk, about).presses("核实并答复").writes("核实情况", reason).presses("维持销号").sees(reason)
 
 

@@ -30,7 +30,8 @@ def test_five_problems_go_to_their_end(people: People, desk: Opens, phone: Opens
         problems.plans(deputy, about, problem, ends + timedelta(days=days))
 
     # then the office sees all five, words them, and sets the deadline
-    problems.opens_list(phone(people.insider), about).sees("晚于实施方案").sees(WATER).sees_not("办结本年清单")
+    problems.opens_list(phone(people.insider), about).sees(WATER).sees_not("办结本年清单")
+    problems.opens_list(phone(people.colleague), about).presses("确定处理意见").sees("晚于实施方案")
     problems.decides(clerk, about, WORDED, {EXIT: "属省级规划事项，已向上级反映"}, ends)
     problems.looks_up(voter, CODES[EXIT]).sees("未列入整改").sees("属省级规划事项")
 
@@ -39,7 +40,6 @@ def test_five_problems_go_to_their_end(people: People, desk: Opens, phone: Opens
     problems.hands_in(deputy, about, WORDED[ROAD], "边沟已疏通，联系人电话13912345678。", photos=2)
     for problem in (LAMPS, CLINIC, WATER):
         problems.hands_in(deputy, about, WORDED[problem], "已办好。")
-    phone(people.colleague).opens(reverse("sign_off_items"))
     problems.signs_off_all(clerk)
     problems.disputes(voter, CODES[ROAD], "我是王桂兰，坡下还是积水")
     voter.sees("边沟已疏通").sees_not("13912345678")

@@ -7,9 +7,6 @@ from django.utils import timezone
 from evaluation.cycle.meeting.actions.prepare import create_meeting
 from evaluation.cycle.meeting.models import Attendee, Meeting
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item
-from evaluation.cycle.rectification.actions.lists import add_item
-from evaluation.cycle.rectification.models import Item
 from evaluation.outcomes.public.models import Profile
 from evaluation.work.duty.actions.attendance import record_sentence
 from evaluation.work.duty.tables import TickTable
@@ -122,18 +119,3 @@ def test_consents_survive_paging(people, monkeypatch):
     tab = tab.enter(names(tab, "")[1], "0710-5550101").press("下一页")
     assert tab.enter(names(tab, "")[1], "0710-5550102").press().status == 302
     assert sorted(Profile.objects.values_list("phone", flat=True)) == ["0710-5550101", "0710-5550102"]
-
-
-@pytest.mark.slow
-def test_items_ticked_on_several_pages_are_signed_off_together(people, monkeypatch):
-    monkeypatch.setattr("evaluation.cycle.rectification.views.signing_off.PER_PAGE", 1)
-    assessment = make_assessment(make_plan(people.town), people.deputy_mandate)
-    for problem in ("走访偏少", "调研不深", "建议不多"):
-        item = add_item(assessment=assessment, source="question", problem=problem, by=people.insider)
-        measure = {"measure": "进站", "responsible": "唐小溪", "due_on": timezone.localdate(), "lock_version": 0}
-        hand_in_item(item=plan_item(item=item, by=people.deputy, **measure), text="已进站", by=people.deputy)
-    tab = tab_of(people, "sign_off_items")
-    tab = tab.enter("item", *boxes(tab, "item")).press("下一页").press("下一页")
-    assert not Item.objects.filter(state="closed").exists()
-    tab.enter("item", *boxes(tab, "item")).press()
-    assert set(Item.objects.filter(state="closed").values_list("problem", flat=True)) == {"走访偏少", "建议不多"}

@@ -55,12 +55,10 @@ def stored(row):
 def approving(clerk, item, page):
     if page == "sheet":
         return Tab(clerk, reverse("measures_sheet", args=[item.assessment.plan.code]), "day")
-    return Tab(clerk, reverse("list_of_items", args=[item.assessment.code]), "raised").enter(
-        "raised", f"item-{item.pk}"
-    )
+    return Tab(clerk, reverse("decide_problems", args=[item.assessment.code]), "day")
 
 
-@pytest.mark.parametrize("page", ["list", "sheet"])
+@pytest.mark.parametrize("page", ["one deputy", "sheet"])
 def test_a_measure_that_changed_is_shown_before_it_is_approved(people, clerk, item, page):
     tab = approving(clerk, item, page)
     propose(people, item, "有空再说", 700)
@@ -84,14 +82,10 @@ def test_a_row_that_came_later_is_left_alone(people, clerk, item):
     assert (tab.press().status, stored(item).is_proposal, stored(later).is_proposal) == (302, False, True)
 
 
-@pytest.mark.parametrize("page", ["item", "several"])
-def test_an_item_that_was_submitted_anew_is_not_signed_off(people, clerk, item, page):
+def test_an_item_that_was_submitted_anew_is_not_signed_off(people, clerk, item):
     approve_item(item=item, by=people.insider)
     hand_in_item(item=item, text="已走访十户", by=people.deputy)
-    if page == "item":
-        tab, button = Tab(clerk, reverse("item", args=[item.code]), "words-words"), "销号"
-    else:
-        tab, button = Tab(clerk, reverse("sign_off_items"), "item").enter("item", item.code), ""
+    tab, button = Tab(clerk, reverse("item", args=[item.code]), "words-words"), "销号"
     return_item(item=item, remarks="请附记录", by=people.insider)
     hand_in_item(item=item, text="没有记录", by=people.deputy)
     refused = tab.press(button)

@@ -43,8 +43,6 @@ def _notes_of_the_button(desk, page):
             return [note(_turn_at(desk, page), is_told=True, has_letter=True)]
         case "sign_off_item" | "finish_item":
             return [note(_problem_in(desk, page.words), is_done=True)]
-        case "sign_off_items":
-            return [note(each, is_done=True) for each in desk.office.open_measures if each.text in page.words]
         case "seal_bundle" | "report_upward":
             return [
                 note(desk.year, is_sealed=True) if page.action == "seal_bundle" else note(desk.year, is_reported=True)

@@ -137,14 +137,14 @@ def _try_to_list_a_problem(desk, turn):
     """
     about = page_of(desk, turn)
     result = desk.clerk.opens(about.address.replace("reporting", "results"))
-    for address in {*about.links("list_of_items"), *result.links("list_of_items")}:
+    for address in result.links("decide_problems"):
         page = desk.clerk.opens(address)
-        for name in page.fields(".*-wording")[:1]:
+        for name in page.fields("row.*-problem")[:1]:
             for wording in (page[name][0], f"{page[name][0]}，请重视"):
                 with transaction.atomic():
                     is_saved, answer = page.fill(name, wording).save()
                     transaction.set_rollback(True)
-                lacks_tick = "请勾选" in answer.words and not answer.fields("raised")
+                lacks_tick = "请勾选" in answer.words and not answer.fields(".*-listed")
                 lacks_field = any(control is None for control in answer.faulty_controls())
                 kind = f"{page.route} demands a field that it does not show"
                 expect(is_saved or not (lacks_tick or lacks_field), kind, answer.refusal)

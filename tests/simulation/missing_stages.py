@@ -14,7 +14,16 @@ WORDS = {
 SWITCHES = "//*[@id='fields-stages'] | //form[.//*[@id='fields-stages']]//table"
 MENUS = "//nav | //select[@name='retention_class']"
 # Files, and the list of problems: it is linked only once one was raised, and offers to add rectification.
-NOT_OPENED = ("paper", "export_", "year_picture", "year_page", "result_picture", "blank_reports", "list_of_items")
+NOT_OPENED = (
+    "paper",
+    "export_",
+    "year_picture",
+    "year_page",
+    "result_picture",
+    "blank_reports",
+    "list_of_items",
+    "decide_problems",
+)
 MOST_PAGES = 60
 
 

@@ -33,9 +33,10 @@ from evaluation.cycle.rectification.queries import open_items, overdue
 from evaluation.cycle.result.models import Objection, Result
 from evaluation.cycle.result.papers.results import feedback_letter
 from evaluation.cycle.result.raised.actions import reword_raised
+from tests.evaluation.cycle.rectification.deciding import fill, sheet_about
 from tests.evaluation.cycle.rectification.five import CODES, EXIT, LAMPS, ROAD, WATER, listed, raise_five, solved
 from tests.evaluation.cycle.rectification.test_following import text_of
-from tests.evaluation.cycle.rectification.test_sheets import fill, sheet
+from tests.evaluation.cycle.rectification.test_sheets import sheet
 from tests.evaluation.cycle.result.raised.town import TANG, Town
 from tests.factories import make_result, publish
 from tests.golden.reading_back import lines_of
@@ -137,8 +138,8 @@ def test_a_list_of_problems_offers_rectification_to_a_plan_without_it(people):
     raise_five(about)
     assert Tab(clerk, year, "last_day").form is None  # the year's page says nothing of a stage that the plan lacks
     problems = reverse("list_of_items", args=[about.code])
-    untouched = Tab(clerk, problems, "separately").press()
-    assert (untouched.status, "必填" in untouched.text, "请勾选" in untouched.text) == (422, False, False)
+    untouched = sheet_about(about, people.insider).press()
+    assert (untouched.status, "请勾选" in untouched.text) == (422, False)
     assert Tab(clerk, problems, "last_day").press().response.url == reverse("measures_sheet", args=[plan.code])
     assert has_step(Plan.objects.get(pk=plan.pk), Stage.RECTIFICATION)
     assert fill(sheet(clerk, "measures", plan), ROAD, measure="疏通边沟").press().status == 302
@@ -167,11 +168,10 @@ def test_the_reason_for_not_taking_up_stays_with_the_office_unless_passed_on(peo
     assert [words for words in (EXIT, "纪工委") if words in report_of(about.plan)] == []
 
 
-def test_what_was_marked_as_a_problem_comes_ticked_on_the_list(people):
+def test_what_was_marked_as_a_problem_comes_ticked_on_the_deputys_sheet(people):
     about = after_the_meeting(year_of(people))
-    five = raise_five(about)
-    tab = Tab(sign_in(people.insider), reverse("list_of_items", args=[about.code]), "separately")
-    assert tab.enter(f"opinion-{five[EXIT].pk}-reason", "属省级事项").press().status == 302
+    raise_five(about)
+    assert fill(sheet_about(about, people.insider), EXIT, reason="属省级事项").press().status == 302
     assert (about.items.count(), about.problem_decisions.count()) == (4, 1)
 
 

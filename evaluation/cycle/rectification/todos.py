@@ -74,13 +74,13 @@ BEGIN = Kind("rectification.begin", _("List the problems, or close the list if t
 DECIDE = Kind(
     "rectification.decide_problems",
     _("Decide on each problem that was raised"),
-    "list_of_items",
+    "decide_problems",
     ("rectification.add_item", "rectification.decide_problem"),
 )
 APPROVE = Kind(
     "rectification.approve_items",
     _("Approve the proposed items and deadlines"),
-    "list_of_items",
+    "decide_problems",
     ("rectification.approve_item",),
 )
 WORD = Kind(

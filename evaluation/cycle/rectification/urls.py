@@ -2,7 +2,7 @@ from django.urls import path
 
 from evaluation.cycle.rectification import overview
 from evaluation.cycle.rectification.sheets import views as sheets
-from evaluation.cycle.rectification.views import correcting, items, looking_up, ruling, signing_off
+from evaluation.cycle.rectification.views import correcting, items, looking_up, ruling
 from evaluation.cycle.rectification.views import items as views
 
 urlpatterns = [
@@ -13,13 +13,13 @@ urlpatterns = [
     path("rectification/earlier-measures/", sheets.unconfirmed_sheet, name="unconfirmed_sheet"),
     path("rectification/close/", views.close_lists, name="close_lists"),
     path("rectification/overview/", overview.rectification_overview, name="rectification_overview"),
-    path("rectification/sign-off/", signing_off.sign_off_items, name="sign_off_items"),
     path(
         "rectification/about/<slug:code>/decisions/<int:number>/take-back/",
         ruling.take_back_decision,
         name="take_back_decision",
     ),
     path("rectification/about/<slug:code>/", views.list_of, name="list_of_items"),
+    path("rectification/about/<slug:code>/measures/", sheets.decide_problems, name="decide_problems"),
     path("rectification/about/<slug:code>/add/", views.add_item, name="add_item"),
     path("rectification/about/<slug:code>/close/", views.close_list, name="close_list"),
     path("rectification/about/<slug:code>/reopen/", views.reopen_list, name="reopen_list"),

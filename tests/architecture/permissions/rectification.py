@@ -43,8 +43,8 @@ correct_item       GET    200     403    404    403    404   404     404    403 
 correct_item       POST   422     403    404    403    404   404     404    403    404   | 404    404   404    | in
 delete_item        POST   set     403    404    403    404   404     404    403    404   | 404    404   404    | in
 rectification_overview GET 200    200    200    404    404   404     404    200    404   | 200    404   200    | in
-sign_off_items     GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
-sign_off_items     POST   set     set    set    set    set   set     set    set    set   | set    set   set    | in
+decide_problems    GET    200     200    404    403    404   404     404    403    404   | 404    404   404    | in
+decide_problems    POST   422     422    404    403    404   404     404    403    404   | 404    404   404    | in
 take_back_decision POST   set     set    404    403    404   404     404    403    404   | 404    404   404    | in
 take_back_approval POST   409     409    404    403    404   404     404    403    404   | 404    404   404    | in
 unlist_item        POST   409     409    404    403    404   404     404    403    404   | 404    404   404    | in
@@ -70,7 +70,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     names = {line.split()[0] for line in TABLE.splitlines() if line and not line.startswith("#")}
     found: dict[str, dict[str, Any]] = {name: {"code": item.code} for name in names}
     found["measures_sheet"] = found["progress_sheet"] = found["add_rectification"] = {"code": assessment.plan.code}
-    for name in ("list_of_items", "add_item", "close_list", "reopen_list"):
+    for name in ("list_of_items", "decide_problems", "add_item", "close_list", "reopen_list"):
         found[name] = {"code": assessment.code}
     for name in (
         "list_items",
@@ -78,7 +78,6 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "look_up",
         "confirm_resolved",
         "rectification_overview",
-        "sign_off_items",
         "unconfirmed_sheet",
     ):
         del found[name]

@@ -1,7 +1,5 @@
 """What the page of a subject's list shows, and which lists are offered."""
 
-from datetime import date
-
 from django.db.models import Exists, OuterRef, Q
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -38,7 +36,6 @@ from evaluation.cycle.rectification.transitions import (
 )
 from evaluation.cycle.result.grading.poor_results import passed_again, told_result, with_poor_result
 from evaluation.cycle.result.queries import own_told
-from evaluation.cycle.result.work_deadline import rectification_ends
 
 MOST_TO_CHOOSE = 100  # deputies in the menu of lists; a search by name finds the others
 
@@ -104,6 +101,11 @@ class ListPage:
         return self.reader.role not in SUBJECT_ROLES and allowed(self.reader, DECIDE, self.assessment)
 
     @cached_property
+    def to_decide(self) -> list[Item | Candidate]:
+        """Return the deputy's proposals and the problems that await this reader's decision."""
+        return [*self.account.proposals, *self.account.undecided] if self.decides else []
+
+    @cached_property
     def rules(self) -> bool:
         """Whether the reader answers voters; also on a list that was closed at sealing."""
         return bool(self.account.awaiting_ruling) and self.is_office
@@ -144,10 +146,6 @@ class ListPage:
     @cached_property
     def to_word(self) -> list[Item]:
         return [item for item in self.account.to_word if allowed(self.reader, CORRECT, item)]
-
-    @cached_property
-    def stage_ends(self) -> date | None:
-        return rectification_ends(self.assessment)
 
     @property
     def figures(self) -> list[dict[str, object]]:

@@ -26,6 +26,7 @@ from evaluation.base.core.transitions import allowed
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import read_by, wordings_beside
 from evaluation.cycle.plan.models import Assessment, Plan
@@ -57,12 +58,15 @@ from evaluation.cycle.result.work_deadline import limit_ends
 
 
 @dataclass(frozen=True, slots=True)
-class _Problem:
+class Problem:
+    """What one row of the sheet is about."""
+
     about: Assessment
     raised: Candidate | Item
     is_left_over: bool = False
     """Whether it is undecided although the office has listed others: it may have been unticked on purpose."""
     reopens: bool = False  # it came after the list was closed
+    can_be_listed: bool = True  # not if the subject has left the round, or the plan keeps no lists
 
     @property
     def is_proposed(self) -> bool:
@@ -81,17 +85,11 @@ class _Problem:
         return self.raised.origin.pk if isinstance(self.raised.origin, Opinion) else None
 
 
-def _open_lists(plan: Plan, by: Membership) -> list[Assessment]:
-    closed = ListClosing.objects.filter(assessment__plan=plan, reopened_at=None).values("assessment")
-    lists = ADD.open_to(recording(by, on=timezone.localdate())).exclude(pk__in=closed)
-    return listed_in(plan, lists.order_by("order", "pk"))
-
-
-def _is_closed_early(about: Assessment, plan: Plan, by: Membership) -> bool:
+def is_closed_early(about: Assessment, plan: Plan, by: Membership) -> bool:
     return plan.state == PlanState.RUNNING and bool(closing_of(about)) and allowed(by, REOPEN_LIST, about)
 
 
-def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[_Problem]:
+def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[Problem]:
     """What was raised waits for the deputy's meeting: until then more may come, or an opinion be taken back."""
     lists = assessments().filter(recorder(by), plan=plan, plan__state__in=FOLLOWED)
     accounts, takes_more, rows = accounts_of(lists), set(open_lists), []
@@ -102,17 +100,17 @@ def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[
         for item in account.items:
             item.assessment = about
             if item.state == ItemState.OPEN or item.awaits_approval:
-                rows.append(_Problem(about, item))
+                rows.append(Problem(about, item))
         if about in takes_more and (hasattr(about, "result") or is_unrated(about) or Stage.MEETING in plan.on_paper):
             general = [each for each in account.unanswered if not (each.is_problem or each.is_point)]
-            rows += [_Problem(about, candidate, has_begun) for candidate in (*account.undecided, *general)]
-        elif about not in takes_more and account.undecided and _is_closed_early(about, plan, by):
-            rows += [_Problem(about, candidate, has_begun, reopens=True) for candidate in account.undecided]
+            rows += [Problem(about, candidate, has_begun) for candidate in (*account.undecided, *general)]
+        elif about not in takes_more and account.undecided and is_closed_early(about, plan, by):
+            rows += [Problem(about, candidate, has_begun, reopens=True) for candidate in account.undecided]
     return rows
 
 
 class _Row(SheetRow):
-    item: _Problem | None
+    item: Problem | None
     sheet: "MeasuresSheet"
     identified_by = ("problem",)
     headings: ClassVar = {column.field: column for column in (PROBLEM, MEASURE, DEADLINE, RESPONSIBLE)}
@@ -145,6 +143,12 @@ class _Row(SheetRow):
         else:
             self.initial["problem"] = without_details(raised.problem, spare=[about.subject.plain_name])
             self.show(lock_version="", **({} if raised.is_point else {"no_problem": ""}))
+        if not (self.sheet.records and self.item.can_be_listed):
+            self._leave_out_measure()
+        if not self.item.can_be_listed:
+            self.show(listed="")
+            self.is_unfolded = True
+            self.below = gettext("This cannot become an item. Say why, or give it the words of a listed problem.")
         if self.item.is_general:
             self.show(reason="", shares_reason="")
             self.below = gettext("A general opinion. It is taken up only if you tick it or enter a measure.")
@@ -153,6 +157,12 @@ class _Row(SheetRow):
         if wordings := self.sheet.wordings.get(self.item.opinion_id or 0):
             said = render_to_string("opinion/wordings.html", {"wordings": wordings})
             self.below = format_html("{}{}", self.below, said)
+
+    def _leave_out_measure(self) -> None:
+        """Show the deputy's measure as text. A deadline that the deputy proposes can still be changed."""
+        self.show(measure=self.stored.measure if self.stored else "")
+        if not (self.stored and self.stored.proposed_due_on):
+            self.show(due_on="")
 
     def _prepare_item(self, item: Item) -> None:
         self.initial.update(
@@ -180,6 +190,12 @@ class _Row(SheetRow):
         return bool(self.cleaned_data.get("reason") or self.cleaned_data.get("no_problem"))
 
     @property
+    def listed_alike(self) -> Item | None:
+        """Return the item on the list that has the words of this row."""
+        wording = self.cleaned_data.get("problem", "")
+        return Item.objects.filter(assessment=self.assessment, problem=wording, is_proposal=False).first()
+
+    @property
     def rewords_proposal(self) -> bool:
         return bool(self.stored) and "problem" in self.changed_data
 
@@ -205,6 +221,8 @@ class _Row(SheetRow):
         if self.is_declined:
             if "measure" in self.changed_data and typed.get("measure"):
                 self.add_error("measure", gettext("A problem that is not taken up has no measure. Empty one of them."))
+        elif self.item and not self.item.can_be_listed:
+            self._check_is_part()
         elif self.item and not self.item.is_proposed and not (typed["listed"] or typed.get("measure")):
             self.add_error("listed", gettext("You changed this row. Tick it, or enter a measure."))
         elif self.item and self.item.is_proposed and "listed" in self.fields and not typed["listed"]:
@@ -216,6 +234,10 @@ class _Row(SheetRow):
         if not typed.get("no_problem") and not is_wording(typed.get("problem", "")):
             self.add_error("problem", MaskInWording.now)
         return typed
+
+    def _check_is_part(self) -> None:
+        if not self.listed_alike:
+            self.add_error("reason", gettext("Say why this problem is not taken up."))
 
     @property
     def assessment(self) -> Assessment | None:
@@ -253,14 +275,15 @@ class _Row(SheetRow):
         if self.stored and self.is_taken_off:
             unlist_item(item=self.stored, by=by)
             return
-        if self.item and self.is_declined:
+        if self.item and (self.is_declined or not self.item.can_be_listed):
             decide_problem(
                 assessment=self.item.about,
                 raised=self.item.raised if isinstance(self.item.raised, Item) else self.item.raised.origin,
                 problem=typed.get("problem") or self.item.raised.problem,
                 even_if_listed="problem" not in self.fields,
-                reason=typed["reason"],
-                shares_reason=typed["shares_reason"],
+                part_of=None if self.is_declined else self.listed_alike,
+                reason=typed.get("reason", ""),
+                shares_reason=typed.get("shares_reason", False),
                 is_problem=not typed.get("no_problem"),
                 by=by,
             )
@@ -280,14 +303,14 @@ class _Row(SheetRow):
         if not item.awaits_approval:
             return item
         typed = self.cleaned_data
-        listed = item.assessment.items.filter(problem=typed.get("problem", ""), is_proposal=False)
-        if self.rewords_proposal and (same := listed.first()):
-            item.measure, item.due_on = typed["measure"], typed["due_on"] or item.due_on
+        measure, deadline = typed.get("measure", item.measure), typed.get("due_on")
+        if self.rewords_proposal and (same := self.listed_alike):
+            item.measure, item.due_on = measure, deadline or item.due_on
             item.responsible = item.responsible or item.assessment.subject.name
             decide_problem(assessment=item.assessment, raised=item, problem=same.problem, part_of=same, by=by)
             return Item.objects.get(pk=same.pk)
         return approve_item(
-            item=item, problem=typed.get("problem", ""), due_on=typed["due_on"], lock_version=item.lock_version, by=by
+            item=item, problem=typed.get("problem", ""), due_on=deadline, lock_version=item.lock_version, by=by
         )
 
     def _add(self, by: Membership) -> Item:
@@ -295,18 +318,21 @@ class _Row(SheetRow):
         typed, raised = self.cleaned_data, self.item.raised if self.item else None
         if self.item and self.item.reopens and closing_of(self.item.about):
             reopen_list(assessment=self.item.about, reason="清单办结后又有问题提出", by=by)
-        listed_on = self.sheet.listed_on.get(self.item.about) if self.item else None
         item = add_item(
             assessment=self.item.about if self.item else typed["about"],
             problem=typed["problem"],
             raised=raised.origin if isinstance(raised, Candidate) else None,
-            source=self.sheet.cleaned_data["source"] or ItemSource.UNSTATED,
-            by=recording(by, on=listed_on, owner=OFFICE) if listed_on else self.recorder(by, owner=OFFICE),
+            source=self.sheet.cleaned_data.get("source") or ItemSource.UNSTATED,
+            by=self._as_office(by) if self.sheet.records else by,
         )
-        if item.measure and typed["measure"] not in {"", item.measure}:
+        if item.measure and typed.get("measure", "") not in {"", item.measure}:
             words = gettext("This problem is listed with the measure “%s”. Word it differently, or add to that one.")
             raise forms.ValidationError(words % item.measure)
         return item
+
+    def _as_office(self, by: Membership) -> Membership:
+        listed_on = self.sheet.listed_on.get(self.item.about) if self.item else None
+        return recording(by, on=listed_on, owner=OFFICE) if listed_on else self.recorder(by, owner=OFFICE)
 
 
 def _days_of_letters(rows: list[_Row]) -> dict[Assessment, date]:
@@ -331,6 +357,7 @@ class MeasuresSheet(ClosingSheet):
     """Recording and approving are one save. Where nothing is signed off, it ends the stage."""
 
     row_class = _Row
+    blank_rows = 2
     folded = ("responsible", "day", "reason", "shares_reason", "no_problem")
     repeated_actions = (ADD.name, PLAN.name)
     field_order = ("day", "due_on", "source")
@@ -338,14 +365,25 @@ class MeasuresSheet(ClosingSheet):
     source = source_field()
 
     def __init__(self, request: MemberRequest, plan: Plan) -> None:
-        self.open_lists = _open_lists(plan, request.membership)
-        self.problems = _problems(plan, request.membership, self.open_lists)
+        by, self.plan = request.membership, plan
+        self.records = by.role == Role.ORGANISER  # only the office enters a deputy's measures
+        self.open_lists = self.find_open_lists(by)
+        self.problems = self.find_problems(by)
         self.wordings = wordings_beside(problem.opinion_id for problem in self.problems)
         self.needs_sign_off, self.stage_ends = rules_of(plan).sign_off, due_on(plan, Stage.RECTIFICATION)
         limited = {*self.open_lists, *(row.about for row in self.problems)} if rules_of(plan).rectify_within else ()
         self.own_ends = {about.pk: limit_ends(about) for about in limited}
-        self.blank_rows = 2 if self.open_lists else 0
+        if not self.open_lists:
+            self.blank_rows = 0
         super().__init__(request, plan, self.problems)
+
+    def find_open_lists(self, by: Membership) -> list[Assessment]:
+        closed = ListClosing.objects.filter(assessment__plan=self.plan, reopened_at=None).values("assessment")
+        lists = ADD.open_to(recording(by, on=timezone.localdate()) if self.records else by).exclude(pk__in=closed)
+        return listed_in(self.plan, lists.order_by("order", "pk"))
+
+    def find_problems(self, by: Membership) -> list[Problem]:
+        return _problems(self.plan, by, self.open_lists)
 
     def prepare(self) -> None:
         cast("SubjectCell", self.columns["about"]).offer(self.open_lists)
@@ -382,7 +420,7 @@ class MeasuresSheet(ClosingSheet):
 
     @property
     def left_undecided(self) -> list[Assessment]:
-        """Those who have left the round, and so have no rows, although problems of theirs await a decision."""
+        """Those who have left the round, and so have no rows here, although problems of theirs await a decision."""
         asked = Todo.objects.filter(kind=DECIDE.name, period=period_of(self.plan)).values("subject_id")
         left = self.plan.assessments.filter(pk__in=asked, participation=Participation.WITHDRAWN)
         return list(left.filter(recorder(self.request.membership)).select_related("mandate__deputy"))
@@ -415,7 +453,7 @@ class MeasuresSheet(ClosingSheet):
             notice = gettext("Still undecided: %s. To leave one out, say why.")
             messages.warning(self.request, notice % join_words(put_off))
 
-    def key_of(self, item: _Problem) -> object:
+    def key_of(self, item: Problem) -> object:
         return item.raised.pk if isinstance(item.raised, Item) else f"{item.about.pk}-{item.raised.key}"
 
     def clean(self) -> dict[str, Any]:

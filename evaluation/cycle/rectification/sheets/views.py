@@ -21,11 +21,13 @@ from evaluation.cycle.rectification.adding import add_stage
 from evaluation.cycle.rectification.forms.steps import StageForm
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.papers.items import DEEDS
-from evaluation.cycle.rectification.queries import open_earlier_problems
+from evaluation.cycle.rectification.queries import lists_visible_to, open_earlier_problems
 from evaluation.cycle.rectification.sheets.closing import ClosingSheet
 from evaluation.cycle.rectification.sheets.measures import MeasuresSheet
+from evaluation.cycle.rectification.sheets.one_subject import SubjectSheet
 from evaluation.cycle.rectification.sheets.progress import ProgressSheet
 from evaluation.cycle.rectification.sheets.unconfirmed import UnconfirmedSheet, unconfirmed_items
+from evaluation.cycle.rectification.transitions import DECIDE
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -33,6 +35,22 @@ from evaluation.cycle.rectification.sheets.unconfirmed import UnconfirmedSheet, 
 def measures_sheet(request: MemberRequest, code: str) -> HttpResponse:
     sheet = MeasuresSheet(request, _plan(request, code))
     return _answer(request, sheet, "rectification/measures_sheet.html", _("Problems and measures saved."))
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def decide_problems(request: MemberRequest, code: str) -> HttpResponse:
+    """Answer the sheet of problems and measures for one subject."""
+    about = get_object_or_404(lists_visible_to(request.membership), code=code)
+    DECIDE.permit(request.membership, about)
+    sheet, template = SubjectSheet(request, about), "rectification/decide_problems.html"
+    return answer(
+        request,
+        sheet.save,
+        sheet,
+        template=template,
+        message=_("Decisions saved."),
+        then=redirect("list_of_items", code),
+    )
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -22,7 +22,7 @@ from evaluation.base.core.transitions import Transition
 from evaluation.base.core.views import actor, answer, only_who_may
 from evaluation.base.roster.models import Membership, PriorReport
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.base.roster.states import SUBJECT_ROLES, Role
+from evaluation.base.roster.states import SUBJECT_ROLES
 from evaluation.cycle.opinion.outstanding import outstanding
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.actions import items, lists
@@ -99,7 +99,6 @@ def list_items(request: MemberRequest) -> HttpResponse:
         "year": year,
         "is_of_group": group is not None,
         "to_close": lists_to_close(by).count(),
-        "to_sign_off": SIGN_OFF.open_to(by).count() if by.role == Role.GROUP_LEADER else 0,
         "plans": plans_with_sheets(by),
         "own_result": own_told(by).first() if by.role in SUBJECT_ROLES else None,
         "has_overview": by.role in READERS,
@@ -147,23 +146,23 @@ def list_of(request: MemberRequest, code: str) -> HttpResponse:
 
 def _list_context(request: MemberRequest, assessment: Assessment) -> dict[str, object]:
     page = ListPage(assessment, request.membership)
-    form = ListForm(None, assessment, request.membership, page)
+    form = ListForm(None, page)
     return {"page": page, "form": remember(request, form, address=reverse("list_of_items", args=[assessment.code]))}
 
 
 @require_POST
 def add_item(request: MemberRequest, code: str) -> HttpResponse:
-    """Save the list's form: what is ticked or typed joins the list, and the office's other decisions are recorded."""
+    """Save the list's form: what is ticked or typed joins the list."""
     assessment = assessment_of(request.membership, code)
     ADD.permit(request.membership, assessment)
-    form = ListForm(request.POST, assessment, request.membership)
+    form = ListForm(request.POST, ListPage(assessment, request.membership))
     return answer(
         request,
         form.save,
         form,
         template="rectification/list_of.html",
         facts=partial(_list_context, request, assessment),
-        message=_("Decisions saved.") if any(row.is_filled for row in form.rows) else _("Problem added to the list."),
+        message=_("Problem added to the list."),
         then=redirect("list_of_items", code),
     )
 
@@ -190,7 +189,7 @@ def close_lists(request: MemberRequest) -> HttpResponse:
 def close_list(request: MemberRequest, code: str) -> HttpResponse:
     assessment = assessment_of(request.membership, code)
     CLOSE_LIST.permit(request.membership, assessment)
-    if ListForm(request.POST, assessment, request.membership).is_filled:
+    if ListForm(request.POST, ListPage(assessment, request.membership)).is_filled:
         messages.warning(request, _("The list was not closed, as you had entered a problem."))
         return add_item(request, code)
     leave_open = request.POST.get("leave_open") == "yes"

@@ -39,6 +39,7 @@ from evaluation.cycle.rectification.problems.account import account_of
 from evaluation.cycle.rectification.queries import standings
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.papers.results import feedback_letter
+from tests.evaluation.cycle.rectification.deciding import fill, sheet_about
 from tests.evaluation.cycle.rectification.five import (
     CLINIC,
     CODES,
@@ -113,17 +114,15 @@ def test_a_list_with_an_undecided_problem_cannot_be_closed_singly_or_with_others
 
 
 @pytest.mark.slow
-def test_one_form_words_merges_and_declines_and_each_is_taken_back(assessment, five, people):
-    office, address = sign_in(people.insider), reverse("add_item", args=[assessment.code])
-    key = {text: f"opinion-{opinion.pk}" for text, opinion in five.items()}
-    typed = {f"{key[text]}-wording": text for text in five} | {"separately": "yes", "raised": [key[ROAD]]}
-    typed |= {f"{key[ROAD]}-wording": "通村公路积水", f"{key[LAMPS]}-part_of": key[ROAD]}
-    typed |= {f"{key[EXIT]}-reason": "属省级规划事项", f"{key[EXIT]}-shares_reason": "on"}
-    for wrong in ({f"{key[WATER]}-wording": "水压不足"}, {"raised": []}):
-        refused = office.post(address, typed | wrong)
-        assert (refused.status_code in {409, 422}, "属省级规划事项" in refused.text) == (True, True), wrong
-        assert not Item.objects.exists()
-    assert office.post(address, typed).status_code == 302
+def test_one_save_words_merges_and_declines_and_each_is_taken_back(assessment, five, people):
+    office, tab = sign_in(people.insider), sheet_about(assessment, people.insider)
+    fill(tab, ROAD, problem="通村公路积水")
+    fill(tab, LAMPS, problem="通村公路积水")
+    fill(tab, EXIT, reason="属省级规划事项", shares_reason="on")
+    fill(fill(tab, WATER, listed=None), CLINIC, listed=None)
+    refused = fill(tab.copy(), WATER, problem="水压不足").press()
+    assert (refused.status, "属省级规划事项" in refused.response.text, Item.objects.exists()) == (422, True, False)
+    assert tab.press().response.url == reverse("list_of_items", args=[assessment.code])
     assert account_of(assessment).counts == ProblemCounts(still_open=1, merged=1, not_taken_up=1, undecided=2)
     assert "已列入整改清单：通村公路积水" in looked_up(ROAD)
     assert "一并整改：通村公路积水" in looked_up(LAMPS)
@@ -150,7 +149,7 @@ def test_the_notice_prints_only_what_the_office_approved(assessment, five, peopl
     assert "approve_items" in asked("organiser")
     with pytest.raises(NotAllowed):
         approve_item(item=item, by=people.deputy)
-    assert "晚于实施方案" in sign_in(people.insider).get(reverse("list_of_items", args=[assessment.code])).text
+    assert "晚于实施方案" in sheet_about(assessment, people.insider).text
     with pytest.raises(ChangedMeanwhile):
         approve_item(item=item, lock_version=0, by=people.insider)
     day = timezone.localdate() + timedelta(days=200)
@@ -253,7 +252,8 @@ def test_a_list_that_an_earlier_release_closed_says_only_what_is_known(assessmen
     Plan.objects.update(state="sealed")
     refresh(Assessment, [assessment.pk])
     page = sign_in(people.insider).get(reverse("list_of_items", args=[assessment.code]))
-    assert (page.status_code, "保存处理意见" in page.text, asked("organiser")) == (200, False, set())
+    assert (page.status_code, "确定处理意见" in page.text, asked("organiser")) == (200, False, set())
+    assert sheet_about(assessment, people.insider).form is None
     assert "共梳理问题5项，已办结1项，尚未明确处理意见4项。" in upward()
     assert "没有相应的整改记录" in looked_up(WATER)
 

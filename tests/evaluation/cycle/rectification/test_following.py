@@ -24,6 +24,7 @@ from evaluation.cycle.rectification.papers.items import reasons_given
 from evaluation.cycle.rectification.problems.account import account_of
 from evaluation.cycle.result.models import Result, VoterRemark
 from evaluation.cycle.result.papers.results import feedback_letter
+from tests.evaluation.cycle.rectification.deciding import fill, sheet_about
 from tests.evaluation.cycle.rectification.five import CODES, LAMPS, ROAD, WATER, listed, raise_five, solved
 from tests.evaluation.cycle.result.raised.town import row_of, withhold_comment
 from tests.factories import make_result
@@ -145,10 +146,8 @@ def test_a_ballot_comment_is_worded_and_withheld_again(assessment, five, people)
 
 
 def test_the_office_is_asked_for_words_without_a_mask(assessment, five, people):
-    key = f"opinion-{five[WATER].pk}"
-    for end in ({f"{key}-reason": "已转"}, {"raised": key}):
-        typed = {f"{key}-wording": "×××说水浑", "separately": "yes", **end}
-        page = sign_in(people.insider).post(reverse("add_item", args=[assessment.code]), typed)
+    for end in ({"reason": "已转"}, {"listed": "on"}):
+        page = fill(sheet_about(assessment, people.insider), WATER, problem="×××说水浑", **end).press()
         assert "请用工作机构自己的话" in page.text
     assert (Item.objects.count(), Decision.objects.count()) == (0, 0)
     declined(five[WATER], people.insider)

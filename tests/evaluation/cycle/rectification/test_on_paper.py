@@ -16,7 +16,8 @@ from evaluation.cycle.rectification.catalogue import rectification
 from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan, rectify_report
 from evaluation.cycle.rectification.signers import OFFICE, signers_of
-from tests.evaluation.cycle.rectification.test_sheets import fill, sheet
+from tests.evaluation.cycle.rectification.deciding import fill
+from tests.evaluation.cycle.rectification.test_sheets import sheet
 
 MEASURE = {"measure-measure": "每月进站", "measure-responsible": "唐小溪", "measure-due_on": "2026-12-20"}
 
@@ -107,7 +108,7 @@ def test_closing_a_list_keeps_a_typed_problem_and_the_clerk_can_choose_the_deput
     assert assessment.code in clerk.get(reverse("list_items")).text
     chosen = clerk.get(reverse("list_items"), {"deputy": assessment.code})
     assert chosen.url == reverse("list_of_items", args=[assessment.code])
-    clerk.post(reverse("close_list", args=[assessment.code]), {"problem": "调研不深", "separately": "yes"})
+    clerk.post(reverse("close_list", args=[assessment.code]), {"problem": "调研不深"})
     assert (Item.objects.get().problem, ListClosing.objects.exists()) == ("调研不深", False)
     assert rectify_notice(assessment).items[0].source == "", "nobody said where it came from"
 

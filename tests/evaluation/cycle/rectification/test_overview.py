@@ -77,7 +77,7 @@ def test_a_superior_sees_figures_and_no_words(mixed, assessment, people):
 
 def test_queries_do_not_grow_with_rows(mixed, assessment, people):
     office = sign_in(people.insider)
-    pages = [OVERVIEW, f"{OVERVIEW}?by=group", "/rectification/?show=all", reverse("sign_off_items")]
+    pages = [OVERVIEW, f"{OVERVIEW}?by=group", "/rectification/?show=all"]
     pages += [reverse("year_of", args=[assessment.plan.code]), reverse("list_of_items", args=[assessment.code])]
 
     def queries(address):
@@ -107,7 +107,7 @@ def photo(name):
     return SimpleUploadedFile(name, data.getvalue())
 
 
-def test_several_items_are_signed_off_at_once_beside_their_photographs(assessment, people):
+def test_items_are_signed_off_one_after_another_beside_their_photographs(assessment, people):
     first, second, third = (
         planned(add_item(assessment=assessment, problem=words, by=people.insider), people.insider) for words in "甲乙丙"
     )
@@ -115,17 +115,13 @@ def test_several_items_are_signed_off_at_once_beside_their_photographs(assessmen
     assert sign_in(people.deputy).post(reverse("hand_in_item", args=[first.code]), typed).status_code == 302
     for item in (second, third):
         handed_in(item, people.insider)
-    leader, address = sign_in(people.colleague), reverse("sign_off_items")
-    assert "批量销号（3）" in leader.get(reverse("list_items")).text
-    pictures = re.findall(r'<img src="(/rectification/[^"]+)"', leader.get(address).text)
-    assert [leader.get(picture)["Content-Type"] for picture in pictures] == ["image/jpeg"] * 2
-    for who in (people.deputy, people.other_leader, people.stranger):
-        sign_in(who).post(address, {"item": [first.code]})
-    assert not Item.objects.filter(state="closed").exists()
-    leader.post(address, {"item": [first.code], "shown": [first.code, second.code]})
+    leader, sheet = sign_in(people.colleague), reverse("progress_sheet", args=[assessment.plan.code])
+    for reader, address in ((leader, reverse("item", args=[first.code])), (sign_in(people.insider), sheet)):
+        pictures = set(re.findall(r'<img src="(/rectification/[^"]+)"', reader.get(address).text))
+        assert [reader.get(picture)["Content-Type"] for picture in pictures] == ["image/jpeg"] * 2
+    signed = leader.post(reverse("sign_off_item", args=[first.code]), {"words-words": "属实"}, follow=True)
     assert list(Item.objects.filter(state="closed")) == [first]
-    leader.post(address, {"all": "yes", "shown": [second.code]})
-    assert list(Item.objects.filter(state="handed_in")) == [third], "it came in after the page was shown"
+    assert reverse("item", args=[second.code]) in signed.text
 
 
 @pytest.mark.parametrize(

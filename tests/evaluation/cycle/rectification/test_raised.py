@@ -18,6 +18,7 @@ from evaluation.cycle.rectification.actions.alerts import confirm_resolved
 from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.problems.raised import candidates
+from tests.evaluation.cycle.rectification.deciding import fill, sheet_about
 from tests.factories import group_opinions, make_assessment, make_plan, make_result, released
 from tests.people import People
 
@@ -48,12 +49,11 @@ def heard(assessment: Assessment, text: str, people: People) -> Opinion:
 
 
 def test_an_item_in_other_words_is_found_from_every_opinion_that_was_gathered_later(
-    assessment: Assessment, people: People, signed_in: SignedIn
+    assessment: Assessment, people: People
 ) -> None:
     first, second = heard(assessment, "路灯不亮", people), heard(assessment, "村口太黑", people)
-    key = next(found.key for found in candidates(assessment) if found.origin == first)
-    form = {"problem": "柳湾村路灯需要维修", "raised": key}
-    assert signed_in(people.insider).post(reverse("add_item", args=[assessment.code]), form).status_code == 302
+    tab = fill(sheet_about(assessment, people.insider), "村口太黑", listed=None)
+    assert fill(tab, "路灯不亮", problem="柳湾村路灯需要维修").press().status == 302
     item = Item.objects.get()
     assert (item.opinion, item.source) == (first, "opinion")
     group_opinions("照明", [first, second], people.insider)

@@ -14,6 +14,7 @@ from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.opinion.actions import add_opinion
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.models import Item
+from tests.evaluation.cycle.rectification.deciding import sheet_about
 from tests.factories import released
 from tests.people import People
 
@@ -35,11 +36,12 @@ def test_from_an_opinion_to_the_sign_off(assessment: Assessment, people: People,
     )
     leader, deputy = signed_in(people.colleague), signed_in(people.deputy)
     list_url = reverse("list_of_items", args=[assessment.code])
-    assert f'name="raised" value="opinion-{opinion.pk}"' in leader.get(list_url).content.decode()
-    leader.post(reverse("add_item", args=[assessment.code]), {"problem": "走访偏少", "raised": f"opinion-{opinion.pk}"})
+    sheet_url = reverse("decide_problems", args=[assessment.code])
+    assert sheet_url in leader.get(list_url).text
+    assert sheet_about(assessment, people.colleague).press().status == 302
     item = Item.objects.get()
     assert (item.source, item.opinion) == ("opinion", opinion)
-    assert 'name="raised"' not in leader.get(list_url).content.decode()
+    assert sheet_url not in leader.get(list_url).text
 
     def step(browser: Client, name: str, **form: object) -> int:
         return browser.post(reverse(name, args=[item.code]), form).status_code
@@ -115,8 +117,8 @@ def test_what_a_deputy_takes_over_keeps_its_source(assessment: Assessment, peopl
     place = AgendaItem.objects.create(meeting=meeting, assessment=assessment, order=1)
     remark = Remark.objects.create(agenda_item=place, kind=RemarkKind.COMMENT, text="走访偏少", by=people.insider)
     for said in (
-        {"problem": "路灯不亮", "raised": f"opinion-{opinion.pk}"},
-        {"problem": "走访偏少", "raised": f"remark-{remark.pk}"},
+        {"raised": f"opinion-{opinion.pk}"},
+        {"raised": f"remark-{remark.pk}"},
         {"problem": "学习不够"},
     ):
         signed_in(people.deputy).post(reverse("add_item", args=[assessment.code]), said)

@@ -24,6 +24,7 @@ from evaluation.cycle.rectification.problems.account import account_of
 from evaluation.cycle.rectification.todos import holds_up
 from evaluation.cycle.result.actions import write_letter
 from evaluation.work.station.models import Station
+from tests.evaluation.cycle.rectification.deciding import fill
 from tests.evaluation.cycle.rectification.five import (
     CLINIC,
     CODES,
@@ -64,13 +65,6 @@ def clerk(people, signed_in):
 
 def sheet(client, name, plan):
     return Tab(client, reverse(f"{name}_sheet", args=[plan.code]), "day")
-
-
-def fill(tab, problem, /, **cells):
-    [row] = tab.root.xpath("//table/tbody[contains(., $problem)]/@id", problem=problem)
-    for name, value in cells.items():
-        tab.enter(f"{row}-{name}", *([] if value is None else [str(value)]))
-    return tab
 
 
 def faults(tab):
@@ -118,7 +112,10 @@ def test_all_faults_are_marked_at_once_and_nothing_is_saved(assessment, five, cl
 
 def test_a_masked_wording_is_pointed_out_before_it_is_refused(assessment, five, clerk):
     Opinion.objects.filter(text=CLINIC).update(text="×××下午不在卫生室")
-    for tab in (sheet(clerk, "measures", assessment.plan), clerk.get(reverse("list_of_items", args=[assessment.code]))):
+    for tab in (
+        sheet(clerk, "measures", assessment.plan),
+        clerk.get(reverse("decide_problems", args=[assessment.code])),
+    ):
         assert tab.text.count("不要带“×××”") == 1
 
 

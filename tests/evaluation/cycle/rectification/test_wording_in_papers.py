@@ -31,6 +31,7 @@ from evaluation.cycle.rectification.models import Decision, Dispute, Item
 from evaluation.cycle.rectification.papers.items import rectify_ledger, rectify_notice, rectify_report
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.papers.results import comment_summary, feedback_letter
+from tests.evaluation.cycle.rectification.deciding import fill, sheet_about
 from tests.evaluation.cycle.rectification.five import (
     CLINIC,
     CODES,
@@ -149,11 +150,11 @@ def test_the_only_one_of_two_namesakes_who_reports_goes_by_the_plain_name(assess
 def test_without_rectification_the_office_still_finds_where_it_decides_problems(assessment, five, people):
     assessment.plan.steps.filter(stage="rectification").delete()
     office, page = sign_in(people.insider), reverse("list_of_items", args=[assessment.code])
-    for name in ("assessment", "result"):
-        assert page in office.get(reverse(name, args=[assessment.code])).text
+    sheet = reverse("decide_problems", args=[assessment.code])
+    for address in (page, reverse("result", args=[assessment.code])):
+        assert sheet in office.get(address).text
     assert page not in sign_in(people.deputy).get(reverse("result", args=[assessment.code])).text
-    key = f"opinion-{five[ROAD].pk}"
-    office.post(reverse("add_item", args=[assessment.code]), {f"{key}-wording": "道路积水", f"{key}-reason": "已转"})
+    fill(sheet_about(assessment, people.insider), ROAD, problem="道路积水", reason="已转").press()
     assert Decision.objects.get().problem == "道路积水"
 
 
@@ -180,7 +181,7 @@ def test_what_is_counted_of_a_deputy_who_left_the_list_can_be_found(assessment, 
     assert [todo.kind for todo in wanted(Assessment, [other.pk])] == ["rectification.decide_problems"] * is_counted
     assert any(other.subject.name in line for line in unfinished(assessment.plan).going_on)
     refresh(Assessment, [other.pk])
-    office, address = sign_in(people.insider), reverse("list_of_items", args=[other.code])
+    office, address = sign_in(people.insider), reverse("decide_problems", args=[other.code])
     assert (address in office.get(reverse("measures_sheet", args=[other.plan.code])).text) == is_counted
     page = office.get(address)
     assert "不能列入整改" in page.text or not is_counted

@@ -17,6 +17,7 @@ from evaluation.cycle.result.models import Result, VoterRemark
 from evaluation.cycle.result.papers.results import feedback_letter
 from evaluation.cycle.result.raised.gathering import problems_raised
 from tests.evaluation.cycle.meeting.hall import Hall
+from tests.evaluation.cycle.rectification.deciding import sheet_about
 from tests.evaluation.cycle.result.raised.town import pass_comment_on, row_of
 from tests.golden.reading_back import lines_of
 from tests.tabs import Tab
@@ -94,10 +95,7 @@ def test_a_problem_written_on_a_ballot_may_become_an_item(
     assert asked.exists()
     office, listed = signed_in(here.people.insider), reverse("list_of_items", args=[result.assessment.code])
     assert "多到村里走走" in office.get(listed).content.decode()
-    office.post(
-        reverse("add_item", args=[result.assessment.code]),
-        {"problem": "多到村里走走", "raised": f"written-{VoterRemark.objects.get().pk}"},
-    )
+    sheet_about(result.assessment, here.people.insider).press()
     assert Item.objects.get(assessment=result.assessment).source == "remark"
 
 

@@ -6,7 +6,6 @@ import pytest
 import time_machine
 from django.urls import reverse
 from django.utils import timezone
-from tests.evaluation.cycle.rectification.deciding import fill
 
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.models import AuditEvent, Job, Recording, Scan, Todo
@@ -32,6 +31,7 @@ from evaluation.cycle.result.models import Talk
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from evaluation.outcomes.public.queries import results_of
 from tests.evaluation.cycle.archive.kept import run_comparisons
+from tests.evaluation.cycle.rectification.deciding import fill
 from tests.evaluation.cycle.rectification.test_sheets import sheet
 from tests.evaluation.cycle.result.sheets import signed_sheet, typed
 from tests.evaluation.cycle.result.test_follow_up import asked, told

@@ -219,7 +219,6 @@ def test_a_leader_who_signs_off_keeps_the_label_that_tells_him_from_a_namesake(p
 def test_the_answer_to_an_objection_stands_first_on_its_page(people):
     about = after_the_meeting(year_of(people, objections=True))
     result = Result.objects.get(assessment=about)
-    result.grades.create(order=0, grade="称职", count=3)
     answered = {"answer": "经复核，计票无误", "answered_at": timezone.now()}
     Objection.objects.create(result=result, text="票数有误", raised_by=people.deputy, **answered)
     page = sign_in(people.deputy).get(reverse("result", args=[about.code])).text
@@ -251,7 +250,7 @@ def test_a_remark_in_the_hall_has_one_wording_and_its_letter_stays_right(people,
 
 def test_a_general_remark_can_be_taken_up_on_the_measures_sheet_and_is_not_by_itself(people, signed_in):
     town = Town(people, signed_in, sign_off=False).meets()
-    town.sheet((TANG, "灌渠没人管", "一般"), (TANG, "低保怎么办"), source="comment").press()
+    town.sheet((TANG, "灌渠没人管", "一般"), (TANG, "低保怎么办", "一般"), source="comment").press()
     fill(sheet(signed_in(town.by), "measures", town.plan), "灌渠没人管", measure="清淤").press()
     assert list(Item.objects.values_list("problem", "source", "measure")) == [("灌渠没人管", "question", "清淤")]
     assert "灌渠没人管" in text_of(rectify_ledger(town.plan))

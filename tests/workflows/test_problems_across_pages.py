@@ -4,7 +4,6 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
-from tests.evaluation.cycle.rectification.deciding import fill
 
 from config.ui import finding
 from documents.statements.count import day_words
@@ -17,6 +16,7 @@ from evaluation.cycle.result.models import VoterRemark
 from evaluation.cycle.result.raised.actions import reword_raised
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.appraisal.presenters.term_change import TermChange
+from tests.evaluation.cycle.rectification.deciding import fill
 from tests.evaluation.cycle.rectification.five import EXIT, ROAD, raise_five
 from tests.evaluation.cycle.rectification.test_sheets import sheet
 from tests.evaluation.cycle.result.raised.town import TANG, Town

@@ -14,11 +14,6 @@ def loosened(model, field, to):
     return migrations.AlterField(model, field, key)
 
 
-def empty_tables(apps, schema_editor):
-    for model in ("UploadedTable", "RosterImport"):
-        apps.get_model("roster", model).objects.using(schema_editor.connection.alias).delete()
-
-
 class Migration(migrations.Migration):
     dependencies = [("roster", "0018_rosters_among_imports")]
 
@@ -28,7 +23,10 @@ class Migration(migrations.Migration):
         loosened("rosterimport", "congress", "roster.congress"),
         loosened("rosterimport", "by", "roster.membership"),
         migrations.SeparateDatabaseAndState(
-            database_operations=[migrations.RunPython(empty_tables, migrations.RunPython.noop)],
+            database_operations=[
+                migrations.RunSQL("DELETE FROM roster_uploadedtable", migrations.RunSQL.noop),
+                migrations.RunSQL("DELETE FROM roster_rosterimport", migrations.RunSQL.noop),
+            ],
             state_operations=[migrations.DeleteModel("UploadedTable"), migrations.DeleteModel("RosterImport")],
         ),
         migrations.CreateModel(

@@ -112,7 +112,7 @@ def _row(row: SheetRow, columns: list[_Column], numbered: str, *, is_faulty: boo
 
 def _known(shown: object, *, is_bare: bool) -> str:
     """Wrap the text of an ordinary cell, which has no padding of its own so that a control fills it."""
-    text = conditional_escape(shown)
+    text = conditional_escape(str(shown))
     return text if is_bare or not text else f"<div>{text}</div>"
 
 

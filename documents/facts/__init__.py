@@ -65,6 +65,7 @@ from documents.facts.meeting import (
     NameCards,
     NamePlates,
     OutcomeRow,
+    RunOffBallot,
     SignInSheet,
 )
 from documents.facts.minutes import CommentRow, CommentSummary, MeetingRecord, MeetingSummary, SpokenRow
@@ -150,6 +151,7 @@ KINDS: dict[str, Kind] = {
     "comment_summary": Kind("评议意见汇总", CommentSummary, Folder.MEETING, "result"),
     "ballot": Kind("民主测评票", Ballot, Folder.VOTE, "result"),
     "half_ballot": Kind("民主测评票（A5）", HalfBallot, Folder.VOTE, "result", filed=False),
+    "run_off_ballot": Kind("再次投票表决票（空白）", RunOffBallot, Folder.VOTE, "result", filed=False),
     "zero_report": Kind("零票证明", ZeroReport, Folder.VOTE, "result"),
     "tally_sheet": Kind("计票统计表", TallySheet, Folder.VOTE, "result"),
     "blank_result_sheet": Kind("测评结果报告单（空表）", BlankResultSheet, Folder.VOTE, "result", filed=False),
@@ -291,6 +293,7 @@ __all__ = [
     "ResultSheet",
     "Round",
     "RoundsRow",
+    "RunOffBallot",
     "ScheduleRow",
     "SignInSheet",
     "SignerRow",

@@ -8,9 +8,9 @@ from documents.facts.base import DeputyRow, OfRound, ReportingDeputies
 from documents.facts.grid import NO_GRID, Grid
 from documents.placeholder import P
 from documents.statements import chair
-from documents.statements.ballot import note_on_ballot, who_votes
+from documents.statements.ballot import NOTE_ON_RUN_OFF_BALLOT, note_on_ballot, who_votes
 from documents.statements.count import BLANK, BoxCount, Count, ballots, validity
-from documents.statements.result import blank_results, results, the_rule, will_be_told
+from documents.statements.result import blank_results, projects_chosen, results, the_rule, will_be_told
 from documents.statements.script import passages
 from documents.statements.speeches import last_item, leaders_turn
 
@@ -140,9 +140,11 @@ class HostScript(OfMeeting, OralAndWritten):
     run_off_seats: int = 0
     continues: Annotated[bool, P("会中再次投票", "a run-off within a meeting that is under way")] = False
     may_tie: bool = False  # seats or last places are filled
-    is_tied: bool = False  # the outcomes leave one of them to a run-off
-    chosen: tuple[str, ...] = ()  # projects, of this vote and its run-offs, once no tie is left
-    run_offs: tuple[str, ...] = ()  # what is read out of each that was counted
+    run_off_number: int = 1  # of this vote among the run-offs of its meeting, if it is one
+    next_run_off: int = 1  # the number of the one that a tie calls for
+    is_tied: bool = False  # a tie is open after this vote and its `run_offs`
+    chosen: tuple[str, ...] = ()  # the projects, if this vote left no tie
+    run_offs: tuple["HostScript", ...] = ()  # of a first vote: those that were counted
 
     @property
     def is_item(self) -> Annotated[bool, P("大会票决", "the vote on projects is one item of a session")]:
@@ -230,8 +232,13 @@ class HostScript(OfMeeting, OralAndWritten):
             return self._at("private")
         known = results(shared.words, self.outcomes, title=shared.words.title)
         read = known or blank_results(shared, names, graded=bool(self.rule))
-        chosen = f"经票决，确定的项目是：{'；'.join(self.chosen)}。" if self.chosen else ""
-        said = (self._at("announce"), read, the_rule(shared, self.rule), shared.score_note, chosen)
+        said = (
+            self._at("announce"),
+            read,
+            the_rule(shared, self.rule),
+            shared.score_note,
+            projects_chosen(self.chosen),
+        )
         return "\n".join(filter(None, said))
 
     @property
@@ -331,3 +338,12 @@ class Ballot(OfMeeting):
 @dataclass(frozen=True, kw_only=True, slots=True)
 class HalfBallot(Ballot):
     """The same ballot on half a sheet, for few deputies."""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class RunOffBallot(Ballot):
+    """再次投票表决票: staff fill in the tied projects, and how many of them are chosen, before they hand it out."""
+
+    @property
+    def note(self) -> Annotated[str, P("填写说明", "how the ballot is marked, and by whom")]:
+        return NOTE_ON_RUN_OFF_BALLOT

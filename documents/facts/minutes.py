@@ -12,8 +12,9 @@ from documents.placeholder import P
 from documents.statements import proceedings, summary
 from documents.statements.count import BoxCount, Count, WholeCount
 from documents.statements.feedback import comments_listed
-from documents.statements.parts import PartRow
+from documents.statements.parts import PartRow, paragraphs
 from documents.statements.result import the_rule, votes_required
+from documents.statements.run_offs import RunOff, run_off
 from documents.statements.speeches import SpeechRow, last_item, leaders_turn, paragraphs_of
 
 
@@ -76,6 +77,7 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     by_criterion: CriteriaVotes = NO_CRITERIA
     rule: str = ""  # in words, where votes decide seats or need a majority
     needed: tuple[tuple[str, int], ...] = ()  # by subject, the votes in favour that the rule asked for
+    run_offs: tuple[RunOff, ...] = ()  # those that were held within the meeting
 
     @property
     def count(self) -> Count | None:
@@ -134,7 +136,8 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     @property
     def how_decided(self) -> Annotated[str, P("表决办法", "the rule and the votes needed; may be empty")]:
         needed = votes_required(self.needed, before_run_off="再次投票" in self.rule)
-        return the_rule(self.round, self.rule) + needed + self.grid.vetoes
+        rule = the_rule(self.round, self.rule) + needed + self.grid.vetoes
+        return paragraphs(rule, *map(run_off, self.run_offs))
 
     @property
     def what_leaders_said(self) -> Annotated[str, P("讲话情况", "leaders' remarks, or that they spoke; may be empty")]:

@@ -24,6 +24,7 @@ from documents.facts import (
     RectifyReport,
     ReportedRow,
     ResultSheet,
+    RunOffBallot,
     SignInSheet,
     TallySheet,
     ZeroReport,
@@ -95,6 +96,7 @@ def hall() -> tuple[Paper, ...]:
         NamePlates(round=ROUND, made_on=DAY, names=tuple(person.name for person in people)),
         Ballot(**meeting, reporting=DEPUTIES, remarks=True),
         HalfBallot(**meeting, reporting=DEPUTIES, remarks=True),
+        RunOffBallot(**meeting, reporting=DEPUTIES),
         TallySheet(**meeting, totals=TOTALS, rows=rows(), channels=CHANNELS, signers=SIGNERS),
         ZeroReport(
             **meeting,

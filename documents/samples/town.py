@@ -365,6 +365,7 @@ _CHANGES: dict[str, dict[str, Any]] = {
     "archive_index": {"rows": ARCHIVED},
     "ballot": {**_HALL, "reporting": DEPUTIES},
     "half_ballot": {**_HALL, "reporting": DEPUTIES},
+    "run_off_ballot": {**_HALL, "reporting": DEPUTIES},
     "tally_sheet": {**_HALL, "totals": TOTALS, "rows": _rows(), "channels": CHANNELS, "signers": _SIGNERS},
     "zero_report": {
         **_HALL,

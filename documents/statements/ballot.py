@@ -3,6 +3,8 @@
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal, assert_never
 
+from documents.statements.count import BLANK
+
 if TYPE_CHECKING:
     from documents.facts import Round
 
@@ -23,6 +25,11 @@ class BallotForm:
 
 
 ONE_GRADE = BallotForm()
+_ANONYMOUS = "本票不记名，请勿署名或作其他记号。"
+NOTE_ON_RUN_OFF_BALLOT = (
+    f"本票仅在因并列再次投票时使用，名称和应选数由工作人员在发票前统一填写。本次应选{BLANK}项。"
+    f"赞成的请打“√”，其余留空；所选多于应选数的，整张票无效。{_ANONYMOUS}"
+)
 
 
 def on_the_ballot(shared: "Round") -> str:
@@ -80,11 +87,10 @@ def what_was_printed(ballot: str, *, by_phone: bool, on_paper: bool) -> str:
 
 def note_on_ballot(shared: "Round", own_line: str) -> str:
     """填写说明. Under one plain grade there is room to number it."""
-    anonymous = "本票不记名，请勿署名或作其他记号。"
     if shared.other_ballot:
-        return "".join((*how_marked(shared), anonymous, own_line))
+        return "".join((*how_marked(shared), _ANONYMOUS, own_line))
     voters = (
         f"到会{shared.voters.name}填写，填写有困难的可请信任的人代写" if shared.by_voters else f"{shared.audience}填写"
     )
-    notes = filter(None, (*how_marked(shared), anonymous, f"本票由{voters}。", own_line))
+    notes = filter(None, (*how_marked(shared), _ANONYMOUS, f"本票由{voters}。", own_line))
     return "".join(f"{number}.{note}" for number, note in enumerate(notes, start=1))

@@ -19,6 +19,7 @@ from documents.statements.proceedings import (
     voting_on,
 )
 from documents.statements.result import will_be_told
+from documents.statements.run_offs import run_off_name
 from documents.statements.speeches import ADDRESSES
 
 if TYPE_CHECKING:
@@ -64,12 +65,13 @@ def _within_meeting(script: "HostScript") -> dict[StepKind, str]:
     """A run-off neither opens nor closes the meeting, and its officers were adopted before."""
     names, called = in_a_row(row.name for row in script.rated), script.round.voters.called
     officers = "监票人" if script.voting == "phone" else "监票人、计票人"
+    run_off = run_off_name(script.run_off_number)
     return {
         "sign_in": "",
-        "quorum": f"{names}并列，现在进行再次投票，从中选出{script.run_off_seats}{script.round.words.measure}，"
+        "quorum": f"{names}并列，现在进行{run_off}，从中选出{script.run_off_seats}{script.round.words.measure}，"
         f"以得票多者在前。{attendance(called, script.due, script.present or BLANK)}。",
         "scrutineers": f"{officers}不变，请就位。",
-        "close": "再次投票结束，会议继续进行。",
+        "close": f"{run_off}结束，会议继续进行。",
     }
 
 
@@ -293,7 +295,7 @@ def _handing_out(script: "HostScript") -> str:
     unmarked = "票上不要写姓名、不要做记号，也不要互相商量" if on_paper else "任何人都无法得知谁投了什么票"
     helped = "" if shared.voters.hold_office else "确有困难的，可以请自己信任的人按本人意愿代为填写。"
     return (
-        f"{_rules_read(script)}下面进行无记名{words.secret_vote}。{taking}。没有领到的、多领的，请举手。（稍停）剩余的请监票人清点后当众剪角作废。\n"
+        f"{_rules_read(script)}下面进行无记名{words.secret_vote}。{taking}。没有领到的、多领的，请举手。（稍停）剩余的请监票人清点保管，开箱计票前当众剪角作废。\n"
         f"{listed}{asked}。{''.join(how_marked(shared, on_paper=on_paper))}{left_blank(shared)}\n"
         f"{words.vote}不记名，{unmarked}。{helped}"
     )

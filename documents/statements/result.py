@@ -47,6 +47,11 @@ def blank_results(shared: "Round", names: Iterable[str], *, graded: bool) -> str
     return "\n".join(f"{name}{words.title}：{'，'.join(filter(None, parts))}。" for name in names)
 
 
+def projects_chosen(names: Iterable[str]) -> str:
+    listed = "；".join(names)
+    return listed and f"经票决，确定的项目是：{listed}。"
+
+
 def the_rule(shared: "Round", rule: str) -> str:
     name = "票决办法" if shared.decides else "计算办法" if shared.other_ballot else "等次认定办法"
     return f"{name}：{rule}" if rule else ""

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from functools import partial
 
-from documents.facts import HalfBallot, NamePlates
+from documents.facts import HalfBallot, NamePlates, RunOffBallot
 from documents.vocabulary import DECISION
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.papers.count import ballot, zero_report
@@ -68,6 +68,8 @@ def ballots(meeting: Meeting) -> Iterator[Offer]:
     yield Offer("ballot", partial(ballot, meeting))
     if rated_on(meeting).count() * len(rules_of(meeting).ballot.marked_names) <= ON_HALF_A_SHEET:
         yield Offer("half_ballot", partial(ballot, meeting, HalfBallot))
+    if vocabulary_of(meeting.plan) == DECISION and rules_of(meeting).ballot.seats and not meeting.adds_to_id:
+        yield Offer("run_off_ballot", partial(ballot, meeting, RunOffBallot))
     poll = poll_of(meeting)
     if poll and poll.events.filter(action="open_poll").exists():
         yield Offer("zero_report", partial(zero_report, meeting, poll))

@@ -25,9 +25,10 @@ from evaluation.cycle.report.catalogue import all_reports
 
 FEWEST_SPARE, MOST_SPARE = 2, 20
 FOR_EVERY_HALL = ("meeting_notice", "agenda", "host_script", "decision_rules", "sign_in_sheet")
+FOR_EACH_VOTER = ("ballot", "run_off_ballot")
 # in a mixed vote the paper ballots are printed with the slips, which keeps count of both
 BY_WAY: dict[str, tuple[str, ...]] = {
-    VotingBy.PAPER: (*FOR_EVERY_HALL, "ballot", "tally_sheet", "blank_result_sheet"),
+    VotingBy.PAPER: (*FOR_EVERY_HALL, "ballot", "tally_sheet", "blank_result_sheet", "run_off_ballot"),
     VotingBy.BOTH: (*FOR_EVERY_HALL, "tally_sheet", "blank_result_sheet"),
     VotingBy.PHONE: (*FOR_EVERY_HALL, "blank_result_sheet"),
 }
@@ -64,7 +65,7 @@ def papers_of(meeting: Meeting, kinds: tuple[str, ...]) -> list[PackPaper]:
     return [
         PackPaper(
             entry,
-            copies=voters + spare_ballots(voters) if entry.kind == "ballot" else 1,
+            copies=voters + spare_ballots(voters) if entry.kind in FOR_EACH_VOTER else 1,
             spare=spare_ballots(voters) if entry.kind == "ballot" else 0,
             apart=entry.kind in own or entry.key in kept,
             uploaded=entry.key in finals,

@@ -20,6 +20,7 @@ FOR_THE_HALL = (
     "sign_in_sheet",
     "name_cards",
     "ballot",
+    "run_off_ballot",
     "tally_sheet",
 )
 

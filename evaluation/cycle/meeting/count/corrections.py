@@ -17,6 +17,8 @@ from evaluation.cycle.meeting.count.joint import (
     group_counts,
     joint_count,
     moot_run_offs,
+    own_standings,
+    run_offs_of,
     shortfalls_of,
     signed_count,
 )
@@ -78,22 +80,30 @@ def _displaced(former: RecordedTally, entry: RecordedTally) -> set[str]:
     return _differing(before.standings, after.standings) if before and after else set()
 
 
-def _run_offs(meeting: Meeting, codes: Codes, *, with_votes: bool) -> Iterator[RunOff]:
-    """Of a run-off itself there is something to add only if it no longer counts."""
+def run_offs_held(meeting: Meeting, codes: Codes = None, *, with_votes: bool) -> Iterator[tuple[Meeting, RunOff]]:
+    """Yield each counted run-off with what is told of it. Of its own papers it is part only if it no longer counts."""
     first = meeting.adds_to or meeting
     if rules_at(first).is_plain_vote or meeting.voter_group:
         return
-    held = [meeting] if meeting.adds_to_id else [added for added in added_to(first) if added.run_off_seats]
+    held = run_offs_of(first)
     moot = moot_run_offs(first) if held else []
-    for added in held:
-        count = signed_count(added)
+    for number, added in enumerate(held, start=1):
+        count = signed_count(added) if meeting == first or (added == meeting and added in moot) else None
         subjects = [each for each in (count.subjects if count else ()) if codes is None or each.ref in codes]
+        if not (count and subjects):
+            continue
         votes = tuple((each.title, each.outcome.count.lines[0].grades[0]) for each in subjects if with_votes)
-        if subjects and (added != meeting or added in moot):
-            total = count.total if count and len(votes) > 1 else None
-            ballots = (total.issued, total.returned, total.invalid) if total else None
-            blank = min(each.outcome.count.lines[0].abstain for each in subjects)
-            yield RunOff(votes, is_moot=added in moot, is_this=added == meeting, ballots=ballots, blank=blank)
+        standings = own_standings(added)
+        told = RunOff(
+            votes,
+            is_moot=added in moot,
+            is_this=added == meeting,
+            ballots=(count.total.issued, count.total.returned, count.total.invalid) if len(votes) > 1 else None,
+            blank=min(each.outcome.count.lines[0].abstain for each in subjects),
+            number=number,
+            ties_again=any(standings[each.ref].chosen is None for each in subjects if each.ref in standings),
+        )
+        yield added, told
 
 
 def decision_notes(meeting: Meeting, codes: Codes = None) -> Iterator[str]:
@@ -145,10 +155,12 @@ def with_aftermath(
     named: Collection[RecordedTally] = (),
     with_votes: bool = True,
     whose: str = "",
+    in_its_course: Collection[Meeting] = (),
 ) -> WithResults:
     """The paper with these notes in its `correction`, and not dated before them. Its round explains the scores.
 
     `named`: corrections of which it tells already. `whose`: the meeting's name, in a paper about several.
+    `in_its_course`: run-offs of which it tells in their own place.
     """
     corrections = corrections_behind(meeting, codes)
     notes = [
@@ -157,7 +169,8 @@ def with_aftermath(
         if each.entry not in named
     ]
     notes += (f"{whose}{'：' * bool(whose)}{note}" for note in decision_notes(meeting, codes))
-    notes += map(run_off, _run_offs(meeting, codes, with_votes=with_votes))
+    held = run_offs_held(meeting, codes, with_votes=with_votes)
+    notes += (run_off(facts) for added, facts in held if added not in in_its_course)
     told: dict[str, Any] = {
         "correction": getattr(paper, "correction", "") + "".join(notes),
         "round": replace(
@@ -171,9 +184,12 @@ def with_aftermath(
     return replace(paper, **told)
 
 
-def with_meetings_aftermath(paper: WithResults, meeting: Meeting, *, with_votes: bool = True) -> WithResults:
+def with_meetings_aftermath(
+    paper: WithResults, meeting: Meeting, *, with_votes: bool = True, in_its_course: Collection[Meeting] = ()
+) -> WithResults:
     """For a paper that tells of the corrections to its meeting's own tally already."""
-    return with_aftermath(paper, meeting, named=list(meeting.tallies.all()), with_votes=with_votes)
+    named = list(meeting.tallies.all())
+    return with_aftermath(paper, meeting, named=named, with_votes=with_votes, in_its_course=in_its_course)
 
 
 def _box(box: Meeting, meeting: Meeting) -> str:

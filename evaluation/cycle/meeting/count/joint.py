@@ -49,13 +49,15 @@ class Tie:
 class JointCount:
     """`counts`: of each group. `sources`: names every signed count that went in, run-offs too.
 
-    `counted`: of each subject, in all groups together.
+    `counted`: of each subject, in all groups together. `after`: the standings after the first vote and after each
+    run-off that went in, by the primary key of its meeting.
     """
 
     standings: Standings
     counts: list[CertifiedTally]
     sources: str
     counted: dict[str, SubjectCount] = field(default_factory=dict)
+    after: dict[int, Standings] = field(default_factory=dict)
 
 
 def signed_count(meeting: Meeting, instead: Instead = None) -> CertifiedTally | None:
@@ -69,6 +71,11 @@ def signed_count(meeting: Meeting, instead: Instead = None) -> CertifiedTally | 
 
 def added_to(first: Meeting) -> list[Meeting]:
     return list(first.additions.exclude(state=MeetingState.CANCELLED).select_related("plan").order_by("pk"))
+
+
+def run_offs_of(first: Meeting) -> list[Meeting]:
+    """Return them in the order in which they were called. Their place in it, from 1, is their number."""
+    return [meeting for meeting in added_to(first) if meeting.run_off_seats]
 
 
 def group_counts(first: Meeting, instead: Instead = None) -> list[GroupCount]:
@@ -139,15 +146,17 @@ def joint_count(first: Meeting, instead: Instead = None) -> JointCount | None:
     for index in {index for _group, index in unread if not any(valid_marks(outcomes[index].count))}:
         standings[codes[index]] = standings[codes[index]].withheld()
     used = [group.meeting for group in groups if group.meeting]
+    after = {first.pk: dict(standings)}
     for meeting in added_to(first) if any(ties_in(standings)) else ():
         tie = tie_of(meeting, standings)
         chosen = own_standings(meeting, instead) if tie and not undecided(meeting, instead) else {}
         if tie and chosen.keys() == set(tie.codes):
             standings |= {code: _after(standings[code], chosen[code], tie) for code in tie.codes}
             used.append(meeting)
+            after[meeting.pk] = dict(standings)
     counted = {code: outcome.count for code, outcome in zip(codes, outcomes, strict=True)}
     sources = [*map(_source, used), *(f"tie:{code}:{grade}" for code, grade in decided.items())]
-    return JointCount(standings, counts, " ".join(sources), counted)
+    return JointCount(standings, counts, " ".join(sources), counted, after)
 
 
 def decided_grades(first: Meeting, instead: Instead = None) -> dict[str, str]:
@@ -170,7 +179,7 @@ def unread_marks(first: Meeting, instead: Instead, groups: list[GroupCount], cod
 
 def moot_run_offs(first: Meeting, instead: Instead = None) -> list[Meeting]:
     """Those that were counted, and whose tie a correction has done away with."""
-    held = [meeting for meeting in added_to(first) if meeting.run_off_seats and signed_count(meeting)]
+    held = [meeting for meeting in run_offs_of(first) if signed_count(meeting)]
     joint = joint_count(first, instead) if held else None
     unused = [meeting for meeting in held if joint and _source(meeting) not in joint.sources.split()]
     return [meeting for meeting in unused if not undecided(meeting, instead)]

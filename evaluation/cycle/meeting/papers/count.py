@@ -36,7 +36,7 @@ NOT_COUNTED = Totals(due=0, present=0, issued=0, returned=0, valid=0, invalid=0)
 
 
 def ballot(meeting: Meeting, kind: type[Ballot] = Ballot) -> Ballot:
-    """民主测评票; HalfBallot on half a sheet."""
+    """民主测评票; HalfBallot on half a sheet, and RunOffBallot with its names left blank."""
     with in_chinese():
         own = own_line(meeting)
     # once it has been used, a ballot printed anew must say where it differs from the one that people marked

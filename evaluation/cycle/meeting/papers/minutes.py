@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, TypeVar
 
 from documents.facts import Invitation, LeaveRequest, MeetingRecord, MeetingSummary, ReplySlip, SpokenRow
 from documents.facts.grid import NO_GRID, Grid, GridRow
@@ -17,7 +17,7 @@ from evaluation.base.core.free_text.marks import marks_in, without_marks
 from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.count.boxes import joint_boxes
-from evaluation.cycle.meeting.count.corrections import with_meetings_aftermath
+from evaluation.cycle.meeting.count.corrections import run_offs_held, with_meetings_aftermath
 from evaluation.cycle.meeting.count.paper_tables import OTHERS, criteria_votes, results_grid
 from evaluation.cycle.meeting.count.recorded_words import last_day_told, signers_words, way_words
 from evaluation.cycle.meeting.count.scores_behind import votes_needed
@@ -42,10 +42,13 @@ from evaluation.cycle.meeting.queries import (
     voters_by_presence,
 )
 from evaluation.cycle.meeting.recorded import OFFICES, tally_of
+from evaluation.cycle.meeting.run_sheet.run_offs import continues_meeting
 from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.parties import voters_of
 from evaluation.cycle.plan.wording import how_decided
+
+Minutes = TypeVar("Minutes", MeetingRecord, MeetingSummary)
 
 
 def _invitation(meeting: Meeting) -> dict[str, Any]:
@@ -181,6 +184,15 @@ def _spoken(parts: Sequence[Remark], meeting: Meeting, respell: Callable[[str], 
     )
 
 
+def _with_later_votes(minutes: Minutes, meeting: Meeting) -> Minutes:
+    """Tell the run-offs that were held within the meeting after its result, and all else after its close."""
+    with_votes = bool(minutes.outcomes)
+    held = run_offs_held(meeting, with_votes=with_votes)
+    within = {added: facts for added, facts in held if continues_meeting(added) and not facts.is_moot}
+    minutes = replace(minutes, run_offs=tuple(within.values()))
+    return with_meetings_aftermath(minutes, meeting, with_votes=with_votes, in_its_course=within)
+
+
 def meeting_record(meeting: Meeting) -> MeetingRecord:
     """会议记录. Unless a minute-taker is named, it is whoever typed remarks on its day."""
     named, tally = officers_of(poll_of(meeting)), tally_of(meeting)
@@ -191,7 +203,7 @@ def meeting_record(meeting: Meeting) -> MeetingRecord:
         recorder=respelling(meeting)(meeting.minute_taker) or typists_of(meeting),
         officers=respelling(meeting)(signers_words(tally)) if tally else officers,
     )
-    return with_meetings_aftermath(record, meeting, with_votes=bool(record.outcomes))
+    return _with_later_votes(record, meeting)
 
 
 def meeting_summary(meeting: Meeting) -> MeetingSummary:
@@ -199,7 +211,7 @@ def meeting_summary(meeting: Meeting) -> MeetingSummary:
     minutes = _minutes(meeting)
     if tally := tally_of(meeting):
         minutes["made_on"] = last_day_told(tally)
-    summary = with_meetings_aftermath(MeetingSummary(**minutes), meeting, with_votes=bool(minutes["outcomes"]))
+    summary = _with_later_votes(MeetingSummary(**minutes), meeting)
     if not minutes["correction"]:
         return summary
     text = comparable("".join(lines_of_draft(render(replace(summary, correction="")))))  # it names only some

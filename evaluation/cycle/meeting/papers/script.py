@@ -4,16 +4,15 @@ from dataclasses import replace
 
 from documents.facts import DecisionRules, HostScript, OutcomeRow
 from documents.speaking import in_chinese
-from evaluation.cycle.meeting.count.boxes import joint_boxes
+from documents.statements.script import after_announcement, after_vote, announcement
 from evaluation.cycle.meeting.count.corrections import with_aftermath
-from evaluation.cycle.meeting.count.joint import added_to, moot_run_offs, signed_count, standings_at, ties_in, undecided
-from evaluation.cycle.meeting.count.standing_words import by_rank, spoken
+from evaluation.cycle.meeting.count.standing_words import spoken
 from evaluation.cycle.meeting.count.standings import Standing
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.presenters.outcome import Outcome, outcomes_of, outcomes_to_read
+from evaluation.cycle.meeting.presenters.counted_script import rows_of, run_offs_behind, script_with_count
+from evaluation.cycle.meeting.presenters.outcome import outcomes_of, outcomes_to_read
 from evaluation.cycle.meeting.presenters.script import script_of
-from evaluation.cycle.meeting.proceedings.paper_facts import deputies_note
-from evaluation.cycle.meeting.queries import agenda_of, poll_of, rules_of
+from evaluation.cycle.meeting.queries import poll_of, rules_of
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.plan.wording import how_decided
 from voting.models import Poll
@@ -23,46 +22,25 @@ from voting.states import SIGNED
 
 def host_script(meeting: Meeting) -> HostScript:
     """主持词: with the figures as far as they are known, and the outcome once it is announced or counted by hand."""
-    with in_chinese():
-        rule = how_decided(rules_of(meeting))
     tally = tally_of(meeting)
     figures = (tally.issued, tally.returned, tally.valid, tally.invalid) if tally else read_out(poll_of(meeting))
-    issued, returned, valid, invalid = figures
-    script = replace(
-        script_of(meeting),
-        correction=deputies_note(meeting),
-        rule=rule,
-        issued=issued,
-        returned=returned,
-        valid=valid,
-        invalid=invalid,
-        joint=joint_boxes(meeting),
-        outcomes=_rows(meeting, outcomes_to_read(tally)) if tally else outcome_rows(meeting),
-        is_undecided=_is_undecided(meeting),
-    )
+    script = script_with_count(meeting, figures, outcomes_to_read(tally) if tally else outcomes_of(meeting))
     if not script.outcomes:
         return script
-    is_tied = script.may_tie and not script.waits_for_others and any(ties_in(standings_at(meeting)))
-    chosen = _chosen(meeting.adds_to or meeting) if script.round.decides else ()
-    run_offs = _run_offs(meeting) if script.may_tie and not meeting.adds_to_id else ()
-    return with_aftermath(replace(script, is_tied=is_tied, chosen=chosen, run_offs=run_offs), meeting)
+    counted = run_offs_behind(meeting) if script.may_tie and not meeting.adds_to_id else []
+    run_offs = tuple(held for held in map(host_script, counted) if held.outcomes)
+    last = run_offs[-1] if run_offs else script
+    script = replace(script, run_offs=run_offs, is_tied=last.is_tied, next_run_off=last.next_run_off)
+    return with_aftermath(script, meeting, in_its_course=counted)
 
 
-def _run_offs(first: Meeting) -> tuple[str, ...]:
-    moot = moot_run_offs(first)
-    scripts = [host_script(vote) for vote in added_to(first) if vote.run_off_seats and vote not in moot]
-    with in_chinese():
-        return tuple(f"再次投票{script.at_ballots}\n{script.at_result}" for script in scripts if script.outcomes)
-
-
-def _chosen(first: Meeting) -> tuple[str, ...]:
-    """Those with the most votes first; none while a tie is open."""
-    standings = standings_at(first)
-    if any(ties_in(standings)):
-        return ()
-    names = {item.assessment.code: item.subject.name for item in agenda_of(first)}
-    chosen = [code for code, standing in standings.items() if standing.chosen]
-    return tuple(names[code] for code in sorted(chosen, key=lambda code: by_rank(standings[code])))
+def words_after_count(meeting: Meeting) -> list[str]:
+    """Return what the chair reads after a hand count. A tie leads away from the printed script, so all is given."""
+    script = host_script(meeting)
+    words = [*announcement(script), *after_announcement(script)]
+    if script.continues and meeting.adds_to and not script.is_tied:
+        return [*words, *after_vote(host_script(meeting.adds_to))]
+    return [*words, *after_vote(script)] if script.run_offs else words
 
 
 def decision_rules(meeting: Meeting) -> DecisionRules:
@@ -83,21 +61,9 @@ def decision_rules(meeting: Meeting) -> DecisionRules:
     )
 
 
-def _is_undecided(meeting: Meeting) -> bool:
-    is_counted = not meeting.voter_group and signed_count(meeting) is not None
-    return is_counted and any(shortfall.kind == "turnout" for shortfall in undecided(meeting))
-
-
 def outcome_rows(meeting: Meeting) -> tuple[OutcomeRow, ...]:
     """What is announced about each deputy; nothing before it is, and nothing where it is told in private."""
-    return _rows(meeting, outcomes_of(meeting))
-
-
-def _rows(meeting: Meeting, outcomes: list[Outcome]) -> tuple[OutcomeRow, ...]:
-    joint = "合并计票，" if rules_of(meeting).voter_groups else ""  # an office's template names this hall's ballots
-    return tuple(
-        OutcomeRow(name=outcome.name, counts=joint + outcome.votes, grade=outcome.grade) for outcome in outcomes
-    )
+    return rows_of(meeting, outcomes_of(meeting))
 
 
 def standing_votes(standing: Standing) -> str:

@@ -5,22 +5,21 @@ from typing import NamedTuple
 
 from django.utils.translation import gettext as _
 
-from documents.facts.words import words_of
-from documents.statements.count import BoxCount, WholeCount, ballots
-from documents.statements.proceedings import attendance
-from documents.statements.result import result
+from documents.speaking import in_chinese
+from documents.statements.count import WholeCount
+from documents.statements.result import results
+from documents.statements.script import announcement
 from evaluation.base.core.drawings import ABSTAINED, INVALID
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.count.boxes import joint_boxes
-from evaluation.cycle.meeting.count.joint import joint_count
+from evaluation.cycle.meeting.count.corrections import with_aftermath
 from evaluation.cycle.meeting.count.standing_words import by_rank
 from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.presenters.counted_script import script_with_count
 from evaluation.cycle.meeting.presenters.outcome import Outcome, PlacedRow, to_announce
-from evaluation.cycle.meeting.queries import attendance_of, poll_of
-from evaluation.cycle.plan.papers.facts import vocabulary_of
+from evaluation.cycle.meeting.queries import poll_of
 from voting.queries.results import certified_tally
 
-PEOPLE = ("due", "present")
 A_TABLE = 12  # deputies that a hall can read in one table
 
 
@@ -80,17 +79,17 @@ class ResultPage:
 
 @dataclass(frozen=True, slots=True)
 class Announcement:
-    """`lines`: name and votes of each deputy, to be read aloud."""
+    """`lines`: the paragraphs of the chair's script. `results`: those of them that give one deputy's votes."""
 
-    ballots: str
-    lines: list[tuple[str, str]]
+    lines: list[str]
+    results: list[str]
     pages: list[ResultPage]
     shown: int  # 0: the wall shows no result yet
 
     @property
-    def position_on_wall(self) -> int:
-        """The place of the deputy whose result stands on the wall; 0 when it is none or all."""
-        return self.page.number if self.page and self.page.one else 0
+    def line_on_wall(self) -> str:
+        """The line of the deputy whose result stands on the wall; empty when it is none or all."""
+        return self.results[self.page.number - 1] if self.page and self.page.one else ""
 
     @property
     def page(self) -> ResultPage | None:
@@ -103,17 +102,12 @@ def announcement_of(meeting: Meeting) -> Announcement | None:
     if not outcomes:
         return None
     pages = pages_of(outcomes)
-    words, whole = words_of(vocabulary_of(meeting.plan)), None if meeting.practice else joint_boxes(meeting)
-    joint = joint_count(meeting) if whole else None
-    due, present = (
-        sum(getattr(each, name) for each in (joint.counts if joint else [attendance_of(meeting)])) for name in PEOPLE
-    )
-    return Announcement(
-        ballots=f"{attendance('', due, present)}。{ballots(words, whole or BoxCount(*ballots_of(meeting, outcomes)))}",
-        lines=[(outcome.name, result(words, outcome.votes, outcome.grade)) for outcome in outcomes],
-        pages=pages,
-        shown=min(meeting.wall_page, len(pages)),
-    )
+    script = script_with_count(meeting, ballots_of(meeting, outcomes), outcomes)
+    script = with_aftermath(script, meeting)  # its round explains the scores
+    with in_chinese():
+        lines, words = announcement(script), script.round.words
+    each = [results(words, [row], title=words.title) for row in script.outcomes]
+    return Announcement(lines, each, pages, shown=min(meeting.wall_page, len(pages)))
 
 
 def pages_of(outcomes: list[Outcome]) -> list[ResultPage]:

@@ -3,7 +3,7 @@
 from django.utils.functional import cached_property
 
 from evaluation.base.core.wording import join_words
-from evaluation.cycle.meeting.count.joint import Tie, added_to, group_counts, moot_run_offs, open_ties
+from evaluation.cycle.meeting.count.joint import Tie, group_counts, moot_run_offs, open_ties, run_offs_of
 from evaluation.cycle.meeting.count.shortfalls import GroupCount
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import agenda_of, rules_of
@@ -27,7 +27,7 @@ class FurtherVotes:
 
     @cached_property
     def run_offs(self) -> list[Meeting]:
-        return [meeting for meeting in added_to(self.meeting) if meeting.run_off_seats]
+        return run_offs_of(self.meeting)
 
     @cached_property
     def moot(self) -> list[Meeting]:

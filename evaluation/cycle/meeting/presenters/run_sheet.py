@@ -9,6 +9,8 @@ from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.count.shortfalls import low_turnout_in_hall
 from evaluation.cycle.meeting.models import AgendaItem, Meeting
 from evaluation.cycle.meeting.presenters.clock import Clock
+from evaluation.cycle.meeting.presenters.counted_script import open_call
+from evaluation.cycle.meeting.presenters.outcome import to_announce
 from evaluation.cycle.meeting.presenters.script import sentence
 from evaluation.cycle.meeting.queries import agenda_of, done_steps, rules_of, steps_for
 from evaluation.cycle.meeting.run_sheet.checks import Check, checks_for
@@ -45,6 +47,7 @@ class OpenStep:
     checks: list[Check]
     agenda_item: AgendaItem | None
     clock: Clock | None
+    calls_run_off: bool = False  # a tie is open, so the chair calls its run-off before this step
 
     @property
     def ready(self) -> bool:
@@ -123,8 +126,10 @@ def sheet_of(meeting: Meeting) -> Sheet:
         else:
             skipped, can_undo = str(row.facts.get("skipped", "")), row == last and step.can_be_undone
             lines.append(Line(number, step.key, label, DONE, row.at, row.by.user.name, skipped, can_undo))
-    leads = due is not None and meeting.state in HELD
-    return Sheet(meeting, lines, _open_step(meeting, due, agenda.get(due.order)) if leads and due else None)
+    if due is None or meeting.state not in HELD:
+        return Sheet(meeting, lines, None)
+    now = _open_step(meeting, due, agenda.get(due.order), is_after_result=steps.ANNOUNCE in done)
+    return Sheet(meeting, lines, now)
 
 
 def _name(agenda_item: AgendaItem | None) -> str:
@@ -140,17 +145,25 @@ def _label(step: Step, agenda_item: AgendaItem | None) -> str:
     return _("Written report: %(name)s") % {"name": name} if _is_written(step, agenda_item) else step_label(step, name)
 
 
-def _open_step(meeting: Meeting, step: Step, agenda_item: AgendaItem | None) -> OpenStep:
+def _tie_is_open() -> Check:
+    """A hint only: the office may close the meeting and hold the run-off on another day."""
+    return Check(_("The tie is decided in a run-off"), met=False, blocks=False)
+
+
+def _open_step(meeting: Meeting, step: Step, agenda_item: AgendaItem | None, *, is_after_result: bool) -> OpenStep:
     name, written = _name(agenda_item), _is_written(step, agenda_item)
     button = _("Written report noted: continue") if written else str(WORDING[step.kind].button) % {"name": name}
     if step.kind == steps.QUORUM and (short := low_turnout_in_hall(meeting)) and not short.by_law:
         button = _("Report the attendance and continue")
+    call = open_call(meeting) if is_after_result else ""
+    is_read_in_full = step.kind == steps.ANNOUNCE and bool(to_announce(meeting))  # beside the pages of the wall
     return OpenStep(
         step=step,
-        label=_label(step, agenda_item),
-        sentence=sentence(meeting, step),
+        label=_("Hold a run-off") if call else _label(step, agenda_item),
+        sentence="" if is_read_in_full else call or sentence(meeting, step),
+        calls_run_off=bool(call),
         button=button,
-        checks=checks_for(meeting, step),
+        checks=[*checks_for(meeting, step), *([_tie_is_open()] if call else [])],
         agenda_item=agenda_item,
         clock=Clock.of(agenda_item, rules_of(meeting).minutes_limit) if agenda_item else None,
     )

@@ -10,6 +10,7 @@ from documents.statements import chair
 from documents.statements.own_lines import fill
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.attendees.departures import misprint_of
+from evaluation.cycle.meeting.count.joint import run_offs_of
 from evaluation.cycle.meeting.count.shortfalls import accepted, decided_at, low_turnout_in_hall
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.chair import chair_comments
@@ -59,7 +60,7 @@ def script_of(meeting: Meeting) -> HostScript:
     )
     with in_chinese():
         own = own_line(meeting)
-    is_accepted = _is_accepted(meeting)
+    is_accepted, number = _is_accepted(meeting), _run_off_number(meeting)
     return HostScript(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         **_way_of_voting(meeting),
@@ -84,10 +85,17 @@ def script_of(meeting: Meeting) -> HostScript:
         sequence=rules_of(meeting).sequence,
         votes_only=bool(meeting.adds_to_id),
         run_off_seats=meeting.run_off_seats,
+        run_off_number=number,
+        next_run_off=number + bool(meeting.run_off_seats),
         continues=continues_meeting(meeting),
         may_tie=bool(rules_of(meeting).ballot.seats or rules_of(meeting).ballot.last),
         waits_for_others=bool(rules_of(meeting).voter_groups),
     )
+
+
+def _run_off_number(meeting: Meeting) -> int:
+    earlier = run_offs_of(meeting.adds_to) if meeting.adds_to and meeting.run_off_seats else []
+    return 1 + sum(vote.pk < meeting.pk for vote in earlier)
 
 
 def _is_accepted(meeting: Meeting) -> bool:

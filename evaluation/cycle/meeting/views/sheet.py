@@ -15,6 +15,7 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.actions import short_steps, vote_steps
 from evaluation.cycle.meeting.actions.vote_steps import PaperCount
+from evaluation.cycle.meeting.count.joint import open_ties
 from evaluation.cycle.meeting.forms.meeting import WATCHING, ScrutineerForm, StepRemarkForm
 from evaluation.cycle.meeting.forms.officers import OfficersForm, PaperCountForm
 from evaluation.cycle.meeting.forms.short_run_sheet import (
@@ -167,6 +168,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "links": _links(poll.code) if poll else {},
         "printings": printings(poll) if poll and kind not in BEFORE_SCRUTINEERS else [],
         "announcement": announcement_of(meeting) if kind in ON_THE_WALL else None,
+        "offers_run_off": leads and sheet.now is not None and sheet.now.calls_run_off and bool(open_ties(meeting)),
         "result_sheet": _result_sheet(meeting, poll),
         "to_confirm": _to_confirm(poll, kind) if leads and not meeting.practice else [],
     }

@@ -7,15 +7,13 @@ from django.shortcuts import redirect, render
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
-from documents.facts import HostScript
 from documents.forms.answering import posted
 from documents.speaking import in_chinese
-from documents.statements.script import after_result
 from evaluation.base.core.transitions import allowed
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.meeting.models import Meeting, RecordedTally
-from evaluation.cycle.meeting.papers.script import host_script
+from evaluation.cycle.meeting.papers.script import words_after_count
 from evaluation.cycle.meeting.precedent import propose_again
 from evaluation.cycle.meeting.queries import agenda_of, rules_of
 from evaluation.cycle.meeting.recorded import tally_of
@@ -76,17 +74,9 @@ def _counted(request: MemberRequest, meeting: Meeting, tally: RecordedTally) -> 
     results = [] if meeting.adds_to_id else list(seen_at(request.membership, meeting))
     if not (results or meeting.run_off_seats):
         return to_results(meeting)
-    script = host_script(meeting)
     with in_chinese():
-        words = [script.at_ballots, *script.at_result.splitlines(), *_after_result(meeting, script)]
+        words = words_after_count(meeting)
     is_told = all(result.notified_at for result in results) if results else tally.notified_on
     is_due = rules_of(meeting).announce == IN_PUBLIC and not is_told
     facts = {"meeting": meeting, "words": words, "announces": is_due and allowed(request.membership, ANNOUNCE, meeting)}
     return render(request, "result/counted.html", facts | {"announcement": AnnouncementForm(meeting=meeting)})
-
-
-def _after_result(meeting: Meeting, script: HostScript) -> list[str]:
-    """A tie leads away from the printed script: to the run-off, and from there to the close of the first vote's."""
-    if script.is_tied:
-        return after_result(script)
-    return after_result(host_script(meeting.adds_to)) if meeting.adds_to and script.continues else []

@@ -72,7 +72,7 @@ def test_the_chair_the_wall_and_the_papers_give_the_same_result(hall, clerk, spe
     here = made(hall, spec).to_speeches().speak()
     assert "逐项" in sentence(here.meeting, Step("slips"))
     certified(here, ballots, remarks={1: "多来走访"})
-    assert announcement_of(here.fresh()).lines[0][1] == f"{said}。"
+    assert announcement_of(here.fresh()).results[0].partition("：")[2] == f"{said}。"
     first, _second = announce_results(meeting=here.fresh(), by=here.by)
     assert {remark.assessment for remark in VoterRemark.objects.all()} == {here.assessments[1]}
     assert said in paper(clerk, here.meeting, "host_script")

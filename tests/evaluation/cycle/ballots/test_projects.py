@@ -223,7 +223,7 @@ def test_a_slip_of_the_typing_does_not_make_a_keyed_count_one_by_hand(clerk):
 def test_the_script_leads_to_the_run_off_until_the_tie_is_settled(clerk, held_by, closing):
     def ending():
         script = paper(clerk, meeting, "host_script")
-        return "现在对并列者进行再次投票" in script, "认真组织实施" in script, closing in script
+        return "接读再次投票的主持词" in script, "认真组织实施" in script, closing in script
 
     typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "", "held_by": held_by}
     meeting = hold(clerk, title=usual_title(), reporting="修路\n养老\n托育\n路灯", day=day(0), **typed)
@@ -248,10 +248,8 @@ def test_after_a_run_off_the_script_with_figures_has_every_project(clerk, page):
         [link] = re.findall(r'href="([^"]+)">填好票数的主持词', clerk.get(reverse(page, args=[vote.code])).text)
         script = words_in(clerk.get(link))
         assert "修路：赞成25票" in script
-        rest = script.partition("从这里接读")[2]
-        assert re.search(
-            "再次投票共发出表决票29张.*托育：赞成17票.*确定的项目是：修路；托育.*现在散会", rest, re.DOTALL
-        )
+        rest = script.partition("再次投票计票完毕后")[2]
+        assert re.search("共发出表决票29张.*托育：赞成17票.*确定的项目是：修路；托育.*现在散会", rest, re.DOTALL)
 
 
 @pytest.mark.slow
@@ -263,7 +261,7 @@ def test_the_chair_is_led_from_a_tie_to_the_chosen_projects_and_the_close(clerk)
             re.findall(r"收回(\d+)张", read),
             re.findall(r"赞成(\d+)票", read),
             chosen,
-            *(words in read for words in ("现在对并列者进行再次投票", "现在散会")),
+            *(words in read for words in ("现在对并列者进行", "现在散会")),
         )
 
     typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "committee"}

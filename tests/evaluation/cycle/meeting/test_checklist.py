@@ -65,8 +65,8 @@ def test_the_host_sees_whose_result_stands_on_the_wall(hall: Make, people: Peopl
     here = hall("county").to_certified("00", "00", "01", "12", "01")
     turn_wall(meeting=here.meeting, page=2, by=here.by)
     page = signed_in(people.insider).get(reverse("run_sheet", args=[here.meeting.code])).content.decode()
-    assert f'<div class="now"><dt>{here.place(2).deputy.distinct_name}</dt>' in page
-    assert page.count('<div class="now">') == 1
+    assert f'<p class="now">{here.place(2).deputy.distinct_name}代表：' in page
+    assert page.count('<p class="now">') == 1
 
 
 @pytest.mark.parametrize("voters", [4, 5, 6])

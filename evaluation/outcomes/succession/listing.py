@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
-from itertools import count
+from itertools import chain, count
 
 from django.db.models import QuerySet
 
@@ -46,28 +46,36 @@ def notice_of_departure(mandate: Mandate) -> Letter | None:
 def notices_between(congress: Congress, first: date, last: date, cases: QuerySet[ExitCase]) -> list[Notice]:
     """Return the notices that were issued for these days, then those of the changes that no notice has listed.
 
+    A letter replaces the withdrawn one of its key, so that key goes only to a notice of the same changes.
     `cases`: those from which the reader may learn a ground.
     """
     changes = changes_between(congress, first, last, cases)
     if changes is None:
         return []
-    period, issued, parts = f"{first:%Y%m%d}-{last:%Y%m%d}", issued_notices(congress.pk), changes.parts
+    period, parts = f"{first:%Y%m%d}-{last:%Y%m%d}", changes.parts
     stem = f"termination_notice-{period}"
-    own = {letter.key.removeprefix(stem): letter for letter in issued if letter.key.startswith(stem)}
-    whole = dict(zip(_suffixes(), parts, strict=False))  # as releases that noted no rows issued them
-    notices = []
-    for suffix, letter in own.items():
-        rows = whole[suffix].rows if letter.listed is None and suffix in whole else letter.listed or []
-        notices += [Notice(period, suffix, part, letter) for part in _with_rows(parts, set(rows))]
-    listed = {row for letter in issued for row in letter.listed or ()}
-    unlisted = _with_rows(parts, {row for part in parts for row in part.rows} - listed)
-    free = (suffix for suffix in _suffixes() if suffix not in own)
-    return notices + [Notice(period, suffix, part) for part, suffix in zip(unlisted, free, strict=False)]
+    numbered = Letter.objects.filter(congress=congress, plan=None, key__startswith=stem, number__isnull=False)
+    latest = {letter.key.removeprefix(stem): letter for letter in numbered.select_related("number")}
+    whole = {next(_suffixes(place)): part.rows for place, part in enumerate(parts)}  # for releases that noted no rows
+    notices, withdrawn = [], {}
+    for suffix, letter in latest.items():
+        rows = set(whole.get(suffix, ()) if letter.listed is None else letter.listed)
+        if letter.withdrawn_because:
+            withdrawn[suffix] = rows
+        else:
+            notices += [Notice(period, suffix, part, letter) for part in _with_rows(parts, rows)]
+    listed = {row for letter in issued_notices(congress.pk) for row in letter.listed or ()}
+    for place, part in enumerate(parts):
+        if unlisted := part.rows.keys() - listed:
+            corrected = (suffix for suffix, rows in withdrawn.items() if rows & unlisted)
+            unused = (suffix for suffix in _suffixes(place) if suffix not in latest)
+            notices.append(Notice(period, next(chain(corrected, unused)), part.only(unlisted)))
+    return notices
 
 
-def _suffixes() -> Iterator[str]:
-    yield ""
-    yield from (f"-{number}" for number in count(2))
+def _suffixes(place: int) -> Iterator[str]:
+    """Yield the suffixes of the first or the second announcing body, so that neither takes over the other's draft."""
+    return (f"-{number}" if number > 1 else "" for number in count(place + 1, 2))
 
 
 def _with_rows(parts: list[Changes], rows: set[str]) -> list[Changes]:

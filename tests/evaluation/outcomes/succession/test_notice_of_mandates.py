@@ -175,10 +175,15 @@ def test_the_papers_of_one_case_give_the_day_of_their_count(changed):
         assert f"截至2026年9月1日，青禾镇第十五届人民代表大会实有代表{then}名。" in said
 
 
-def _issue(people, reference):
-    sheet = {"year": 2026, "number": 1, "signed_by": "周明远", "signed_on": "2026-12-20", "printed_on": "2026-12-21"}
+def _issue(people, reference, number=1):
+    sheet = {"year": 2026, "signed_by": "周明远", "signed_on": "2026-12-20", "printed_on": "2026-12-21"}
     address = reverse("issue_letter", args=["office", f"termination_notice-{reference}"])
-    assert sign_in(people.insider).post(address, sheet).status_code == 302
+    assert sign_in(people.insider).post(address, sheet | {"number": number}).status_code == 302
+
+
+def _withdraw(people, reference):
+    address = reverse("withdraw_letter", args=["office", f"termination_notice-{reference}"])
+    assert sign_in(people.insider).post(address, {"reason": "有误"}, follow=True).status_code == 200
 
 
 def _unlisted(people):
@@ -192,7 +197,7 @@ def test_a_further_notice_leaves_out_what_an_issued_one_has_listed(changed):
     _issue(changed, "20260715-20261220")
     assert _unlisted(changed) == {"甲一", "乙二", "丙三", "戊五", "庚七"}
     assert "己六已见于青禾镇人大公告2026年第1号" in clerk.get(case).text
-    clerk.post(reverse("withdraw_letter", args=["office", "termination_notice-20260715-20261220"]), {"reason": "有误"})
+    _withdraw(changed, "20260715-20261220")
     assert {"丁四", "己六"} <= _unlisted(changed)
 
 
@@ -210,6 +215,33 @@ def test_a_namesake_who_left_earlier_and_is_entered_later_gets_the_next_notice(c
     assert _unlisted(changed) == {"甲一", "唐小溪", "戊五"}
     further = text(changed, "notice-3")
     assert ("唐小溪" in further, "丙三" in further, "唐小溪" in text(changed, "notice")) == (True, False, False)
+
+
+def test_the_correction_of_a_notice_is_about_the_same_change(changed):
+    _issue(changed, "20260301-20261220")
+    _issue(changed, "20260301-20261220-2")
+    end_mandate(mandate=changed.deputy_mandate, ended_on=date(2026, 4, 1), reason="调离", by=changed.insider)
+    _withdraw(changed, "20260301-20261220-2")
+    _issue(changed, "20260301-20261220-2", number=2)
+    corrected, further = text(changed, "notice-2"), text(changed, "notice-3")
+    assert ("本件替代" in corrected, "补选庚七" in corrected, "唐小溪" in corrected) == (True, True, False)
+    assert "唐小溪" in further
+
+
+def test_a_notice_of_other_changes_does_not_replace_a_withdrawn_one(changed):
+    _issue(changed, "20261001-20261220")
+    end_mandate(mandate=changed.deputy_mandate, ended_on=date(2026, 11, 1), reason="调离", by=changed.insider)
+    _withdraw(changed, "20261001-20261220")
+    asked = {"first": "2026-10-01", "last": "2026-12-20"}
+    notices = sign_in(changed.insider).get(reverse("mandates_notice"), asked).context["notices"]
+    named = {each.suffix: list(each.changes.rows.values()) for each, _paper in notices}
+    assert named == {"": ["庚七"], "-3": ["唐小溪"]}
+
+
+def test_a_later_departure_does_not_take_over_the_draft_of_the_presidium(changed):
+    _issue(changed, "20260301-20261220")
+    end_mandate(mandate=changed.deputy_mandate, ended_on=date(2026, 4, 1), reason="调离", by=changed.insider)
+    assert "补选庚七" in text(changed, "notice-2")
 
 
 def test_the_upgrade_notes_whom_an_earlier_notice_named(changed):

@@ -7,7 +7,6 @@ from typing import Any
 from django.db.models import Model, Q
 from django.utils.text import Truncator
 
-from evaluation.base.core.free_text.marks import without_details
 from evaluation.base.core.free_text.personal_details import MASK
 from evaluation.base.core.models import Notice
 from evaluation.base.core.recording import in_person
@@ -95,9 +94,8 @@ def taken_from(origin: Origin | None, wording: str, *, by_office: bool = True) -
     if not isinstance(origin, Source):
         return {}
     source = type(origin).objects.get(pk=origin.pk)
-    words, spare = standing_words(source), [_subject_of(source).subject.plain_name]
-    said = [words, source.text, getattr(source, "original", "")]
-    offered = {bare(text) for text in (*said, *(without_details(text, spare=spare) for text in said))}
+    words = standing_words(source)
+    offered = {bare(text) for text in (words, source.text, getattr(source, "original", ""))}
     return {"source_digest": digest_of(words), "is_borrowed": not by_office or bare(wording) in offered}
 
 

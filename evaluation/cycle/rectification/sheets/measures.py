@@ -19,9 +19,10 @@ from documents.forms.fields import DayField, ReasonField
 from documents.forms.merging import proposed
 from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.forms.doubts import question
-from evaluation.base.core.free_text.marks import without_details
+from evaluation.base.core.free_text.marks import Mark, marks_in
 from evaluation.base.core.models import Todo
 from evaluation.base.core.recording import recording
+from evaluation.base.core.templatetags.marks import highlighted
 from evaluation.base.core.transitions import allowed
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Membership
@@ -71,7 +72,13 @@ class Problem:
     @property
     def is_proposed(self) -> bool:
         """Whether it comes ticked. Any other is taken up by a tick or a measure."""
-        return not (self.is_general or self.is_left_over)
+        return not (self.is_general or self.is_left_over or self.marks)
+
+    @property
+    def marks(self) -> list[Mark]:
+        """Return what may name a person in words that are not listed yet. More people read them once they are."""
+        is_new = isinstance(self.raised, Candidate)
+        return marks_in(self.raised.problem, spare=[self.about.subject.plain_name]) if is_new else []
 
     @property
     def is_general(self) -> bool:
@@ -141,7 +148,7 @@ class _Row(SheetRow):
         if isinstance(raised, Item):
             self._prepare_item(raised)
         else:
-            self.initial["problem"] = without_details(raised.problem, spare=[about.subject.plain_name])
+            self.initial["problem"] = raised.problem
             self.show(lock_version="", **({} if raised.is_point else {"no_problem": ""}))
         if not (self.sheet.records and self.item.can_be_listed):
             self._leave_out_measure()
@@ -154,6 +161,10 @@ class _Row(SheetRow):
             self.below = gettext("A general opinion. It is taken up only if you tick it or enter a measure.")
         elif "problem" in self.fields and not (self.is_filled or is_wording(self.initial["problem"])):
             self.below = format_html('{}<p class="notice warning">{}</p>', self.below, MaskInWording.now)
+        if marks := self.item.marks:
+            advice = gettext("This may name a person. Read it, then tick the row or enter a measure.")
+            words = highlighted(raised.problem, marks)
+            self.below = format_html('{}<p>{} <small class="state wait">{}</small></p>', self.below, words, advice)
         if wordings := self.sheet.wordings.get(self.item.opinion_id or 0):
             said = render_to_string("opinion/wordings.html", {"wordings": wordings})
             self.below = format_html("{}{}", self.below, said)

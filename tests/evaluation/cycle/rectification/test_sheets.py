@@ -350,3 +350,13 @@ def test_no_merge_is_offered_once_the_list_was_printed(assessment, five, people,
     assert ('name="part_of"' in page, "文书已印出" in page) == (False, True)
     assert clerk.get(left_open.press().response.url).text.count("文书已印出") == 2
     assert Item.objects.count() == 2
+
+
+def test_a_mark_only_highlights_a_problem_and_its_row_comes_unticked(assessment, five, clerk):
+    Opinion.objects.filter(text=CLINIC).update(text="河边井盖破了")  # the tagger takes 井盖 for a name
+    tab = sheet(clerk, "measures", assessment.plan)
+    (cell,) = tab.form.xpath(".//textarea[contains(., '河边井盖破了')]/@name")
+    row = cell.removesuffix("problem")
+    assert (tab[f"{row}listed"], tab.form.xpath(".//mark/text()")) == ([], ["井盖"])
+    assert tab.enter(f"{row}listed", "on").press().status == 302
+    assert Item.objects.filter(problem="河边井盖破了").exists()

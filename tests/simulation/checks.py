@@ -19,6 +19,8 @@ def after_a_step(desk, page):
     desk.last_page = page
     _stages(desk, page)
     _progress(desk, page)
+    _who_is_late(desk, page)
+    _opinions(desk, page)
     is_counted = all(turn.votes for turn in desk.year.rated)
     if desk.office.is_first_year and desk.once(("words", is_counted, desk.year.is_sealed)):
         none_on_the_plans_pages(desk)
@@ -93,6 +95,35 @@ def _progress(desk, page):
     _same("those to be counted on the year's page", int(counted[2]), len(desk.year.rated))
 
 
+def _lines_of(desk, page):
+    """Return the rows of the year's table by their turn, for those who take part."""
+    rows = ((_turn_of(desk, {"代表": words_of(row["代表"])}), row) for row in page.table("代表"))
+    return {turn: row for turn, row in rows if turn.takes_part}
+
+
+def _who_is_late(desk, page):
+    """The year's figure, its table and the list of overdue measures name the same deputies."""
+    marked = [turn for turn, row in _lines_of(desk, page).items() if "逾期" in words_of(row["代表"])]
+    (figure,) = page.root.xpath("//dl[contains(@class, 'figures')]//dt[normalize-space() = '逾期']/following::dd[1]")
+    _same("those late on the year's page", int(words_of(figure)), len(marked))
+    owing = set()
+    if desk.office.open_measures:
+        overdue = desk.clerk.opens("/rectification/?show=overdue").words
+        owing = {turn for turn in desk.year.active if any(each.text in overdue for each in turn.problems)}
+    expect(owing <= set(marked), "a measure is overdue, and its deputy is not late on the year's page")
+    for turn in set(marked) - owing:
+        has_work = not turn.has_reported or not turn.is_reviewed or not all(each.has_measure for each in turn.problems)
+        is_poor = turn.votes and desk.office.is_first_year and turn.deputy.number == 0
+        expect(has_work or is_poor or turn.is_told, "a deputy is late who has nothing to do", repr(turn.deputy))
+
+
+def _opinions(desk, page):
+    for turn, row in _lines_of(desk, page).items():
+        if "意见" in row:
+            said = [remark for remark in (*turn.remarks, *turn.brought) if not remark.is_own]
+            _same("opinions on the year's page", int(words_of(row["意见"]).split()[0]), len(said))
+
+
 def _votes_in(desk, row, turn, where):
     """Compare a table's row: the votes of the overall line, or the mean of the points."""
     if desk.office.scale:
@@ -144,6 +175,10 @@ def _report_upward(desk, page):
     for row in rows if lines and set(office.scale) <= set(lines[0]) else ():
         if row["序号"].isdecimal() and _turn_of(desk, row).votes:
             _votes_in(desk, row, _turn_of(desk, row), "the report upward")
+    if collected := re.search(r"收集(?:选民)?意见(\d+)条", text):
+        cells = [re.findall(r"\d+", words_of(row["意见"])) for row in _lines_of(desk, page).values() if "意见" in row]
+        on_the_page = [sum(int(numbers[place]) for numbers in cells) for place in (0, -1)]  # all, and those collected
+        expect(not cells or int(collected[1]) in on_the_page, "the report upward and the year count other opinions")
     if heard := re.search(r"累计已有(\d+)名", text):
         seated = [deputy for deputy in office.deputies if deputy.is_seated]
         _same("coverage in the report upward", int(heard[1]), sum(office.times_heard(deputy) > 0 for deputy in seated))

@@ -12,7 +12,7 @@ from evaluation.cycle.rectification.actions.deciding import decide_problem
 from evaluation.cycle.rectification.actions.items import end_item, finish_item
 from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.problems.account import account_of
-from evaluation.cycle.result.models import VoterRemark
+from evaluation.cycle.result.models import Result, VoterRemark
 from evaluation.cycle.result.raised.actions import reword_raised
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.appraisal.presenters.term_change import TermChange
@@ -165,6 +165,7 @@ def test_criticism_of_a_deferred_deputy_is_handed_over_and_shown_to_the_leader(p
     raise_five(about)
     deferred = {"participation": "deferred", "participation_reason": "外出", "reports_in": None}
     about.plan.assessments.filter(pk=about.pk).update(**deferred)
+    Result.objects.filter(assessment=about).delete()
     assert [row[:4] for row in TermChange(people.insider).sheet()[1]] == [
         [TANG, "对未述职代表的意见", "5项", "未定处理意见"]
     ]

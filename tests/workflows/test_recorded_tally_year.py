@@ -108,11 +108,13 @@ def test_two_groups_with_the_same_figures_are_sealed_without_a_ballot_book(
     better = signed_sheet([other], best=21, notified_on=days_ago(0))
     correct_tally(meeting=tally.meeting, corrects=tally.pk, sheet=better, reason="误录", by=people.insider)
     filed_again = {paper.kind for paper in file_papers(plan=town_plan, by=people.insider, pdf=False)}
-    assert {"result_sheet", "meeting_record", "feedback_letter"} <= filed_again
+    assert {"meeting_record", "feedback_letter"} <= filed_again
     with seal_bundle(plan=town_plan, by=people.insider, cut_off=True).file.open("rb") as file:
         sealed.write_bytes(file.read())
     with zipfile.ZipFile(sealed) as bundle:
         names = bundle.namelist()
-    assert sum("测评结果报告单" in name for name in names) == 2
+        sheets = ["".join(lines_of(bundle.read(name))) for name in names if "测评结果报告单" in name]
+    # the sheet of each group, and the correction of one
+    assert sorted(("21票" in text, "更正" in text) for text in sheets) == [(False, False), (False, False), (True, True)]
     assert not [name for name in names if "票册" in name]
     assert not verify(sealed)

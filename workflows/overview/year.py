@@ -1,6 +1,6 @@
 """The year at a glance: each deputy × each stage, in a number of queries that does not grow with either."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import date
 from functools import cache
@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.core.models import Todo
 from evaluation.base.core.tables import number_of
-from evaluation.base.core.todos import late as late_todos
+from evaluation.base.core.todos import owed
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import AgendaItem
@@ -60,15 +60,20 @@ def steps_with_days() -> "Prefetch[Any]":
 
 
 def _dated_steps() -> QuerySet[PlanStep]:
-    return _steps_asking(*(name for name, kind in kinds().items() if kind[1] == Stage.RECTIFICATION)).all()
+    return _steps_asking(*((name, kind[1]) for name, kind in kinds().items())).all()
 
 
 @cache  # the query, never its answer: it is slow to build
-def _steps_asking(*to_rectify: str) -> QuerySet[PlanStep]:
+def _steps_asking(*stages_of_kinds: tuple[str, str]) -> QuerySet[PlanStep]:
+    by_stage = defaultdict(list)
+    for kind, stage in stages_of_kinds:
+        by_stage[stage].append(kind)
     days = ScheduleEntry.objects.filter(plan=OuterRef("plan"), stage=OuterRef("stage"))
     dated = PlanStep.objects.annotate(**{day: Subquery(days.values(day)[:1]) for day in ("starts_on", "due_on")})
     period = Concat(Value("plan:"), Cast(OuterRef("plan"), CharField()))
-    rectifying = Todo.objects.filter(period=period, kind__in=to_rectify)
+    rectifying = Todo.objects.filter(period=period, kind__in=by_stage[Stage.RECTIFICATION])
+    stage_of_todo = Case(*(When(kind__in=names, then=Value(stage)) for stage, names in by_stage.items() if stage))
+    of_stage = owed().filter(period=period).exclude(kind__in=PRIVATE).alias(its_stage=stage_of_todo)
     tasks = tasks_of(OuterRef(OuterRef("plan"))).filter(flow_task__endswith=Concat(Value("."), OuterRef("name")))
     open_items = number_of(Item.objects.exclude(state__in=DONE), "assessment__plan", "plan")
     return dated.annotate(
@@ -76,6 +81,7 @@ def _steps_asking(*to_rectify: str) -> QuerySet[PlanStep]:
         was_reached=Exists(tasks),
         done_on=done_on(),
         still_collects=still_collects(),
+        first_due=Subquery(of_stage.filter(its_stage=OuterRef("stage")).order_by("due_on").values("due_on")[:1]),
         open_items=Case(When(stage=Stage.RECTIFICATION, then=open_items), default=0),
         has_carried=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"), state=ItemState.CARRIED_OVER)),
         has_items=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"))),
@@ -230,17 +236,12 @@ class Year:
 
     def _past_its_day(self, stage: Stage) -> str:
         """Return "late" only if a to-do of the stage is. Extensions, measures and replies have days of their own."""
-        if stage in self._late_stages:
+        if any(step.stage == stage and step.first_due and step.first_due < self.today for step in self._dated_steps):
             return "late"
         if stage != Stage.RECTIFICATION:
             return "now"
         step = self._dated_steps[0]  # each has the plan's figures
         return "now" if step.has_undated_measure or self.plan.is_review else "done"
-
-    @cached_property
-    def _late_stages(self) -> set[str]:
-        found = late_todos().filter(period=period_of(self.plan)).order_by().values_list("kind", flat=True).distinct()
-        return {kinds()[kind][1] for kind in found if kind not in PRIVATE}
 
     def _last(self, stage: Stage) -> date | None:
         planned = self.schedule[stage][1] if stage in self.schedule else None

@@ -197,9 +197,14 @@ def todos_in(period: str) -> QuerySet[Todo]:
     return Todo.objects.filter(period=period)
 
 
+def owed() -> QuerySet[Todo]:
+    """Return the to-dos that become late after their day, by the rule of `Todo.is_late_on`."""
+    return Todo.objects.filter(due_on__isnull=False, expires_on=None)
+
+
 def late() -> QuerySet[Todo]:
-    """Return the to-dos that are overdue, by the rule of `Todo.is_late_on`."""
-    return Todo.objects.filter(due_on__lt=timezone.localdate(), expires_on=None)
+    """Return the to-dos that are late today."""
+    return owed().filter(due_on__lt=timezone.localdate())
 
 
 def expired() -> QuerySet[Todo]:

@@ -38,6 +38,7 @@ class OpinionsTable(Table):
         "text",
         "tags",
         "state",
+        "later_state",
         "state_reason",
         "assessment__code",
         *subject_columns("assessment__"),

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from itertools import groupby
 from typing import Any, NamedTuple
 
+from django.db.models import Q
 from django.http import FileResponse, Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -62,9 +63,11 @@ def readable_copies(by: Membership, copies: Iterable[KeptCopy]) -> list[KeptCopy
 
 def _copies(by: Membership, plan: Plan, **about: Any) -> dict[str, object]:
     """What left the office of the papers on one page, and which of it is outdated."""
-    kept = plan.copies_kept.filter(is_replaced=False, is_form=False, **about).exclude(OF_A_FINAL)
-    kept = kept.select_related("paper", "assessment").defer("lines")
-    return {"copies": readable_copies(by, kept), "outdated": readable_copies(by, outdated_among(plan, **about))}
+    standing = plan.copies_kept.filter(is_replaced=False, **about).select_related("paper", "assessment").defer("lines")
+    standing = standing.annotate(is_listed=Q(is_form=False) & ~OF_A_FINAL)
+    outdated = outdated_among(plan, **about) if standing else []
+    listed = (copy for copy in standing if copy.is_listed)
+    return {"copies": readable_copies(by, listed), "outdated": readable_copies(by, outdated)}
 
 
 @require_safe

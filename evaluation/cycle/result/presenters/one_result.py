@@ -22,7 +22,7 @@ from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.ballots.words import is_decision
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.parameters import Rules
-from evaluation.cycle.plan.relations import oneself, stands_to
+from evaluation.cycle.plan.relations import oneself
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.result.follow_up.presenters import FollowUp, follow_up_of
@@ -102,9 +102,17 @@ class ResultPage:
         return note_for([self.result])
 
     @cached_property
+    def _relations(self) -> dict[str, bool]:
+        """Return how the reader stands to this result, in one query."""
+        own = Exists(Assessment.objects.filter(oneself(self.member), pk=OuterRef("assessment")))
+        reads_words = Exists(with_readable_words(self.member).filter(pk=OuterRef("pk")))
+        is_own, reads = Result.objects.filter(pk=self.result.pk).values_list(own, reads_words).get()
+        return {"own": is_own, "reads_words": reads}
+
+    @property
     def own(self) -> bool:
         """Whether the reader is the deputy, in whichever role."""
-        return stands_to(self.result.assessment, oneself(self.member))
+        return self._relations["own"]
 
     @cached_property
     def has_reader(self) -> bool:
@@ -131,9 +139,9 @@ class ResultPage:
     def objections(self) -> list[Objection]:
         return list(self.result.objections.select_related("raised_by__user", "answered_by__user"))
 
-    @cached_property
+    @property
     def reads_words(self) -> bool:
-        return with_readable_words(self.member).filter(pk=self.result.pk).exists()
+        return self._relations["reads_words"]
 
     @cached_property
     def remarks(self) -> list[VoterRemark]:

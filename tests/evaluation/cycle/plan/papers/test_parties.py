@@ -121,7 +121,8 @@ def test_an_unknown_addressee_is_a_blank_and_is_asked_for_once(people, clerk):
     record(clerk, meeting, 30, (20, 10))
     add_step(plan=meeting.plan, name="report_upward", by=people.insider)
     assert presidium_report(meeting.plan).addressee == BLANK_NAME
-    typed = {"signed_by": "何清", "signed_on": day(0), "printed_on": day(0), "code": "青人", "year": 2026, "number": 1}
+    typed = {"signed_by": "何清", "signed_on": day(0), "printed_on": day(0), "code": "青人", "number": 1}
+    typed["year"] = str(day(0))[:4]
     address = reverse("issue_letter", args=[meeting.plan.code, "upward"])
     assert list(clerk.post(address, typed).context["form"].errors) == ["addressee"]
     assert clerk.post(address, typed | {"addressee": "云岭县人大常委会"}).status_code == 302

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 
 from django.db import transaction
-from django.db.models import Exists, OuterRef, QuerySet, prefetch_related_objects
+from django.db.models import Exists, OuterRef, Q, QuerySet, prefetch_related_objects
 from django.utils.timezone import localdate
 from django.utils.translation import gettext_lazy as _
 
@@ -24,11 +24,11 @@ from evaluation.cycle.plan.todos import about_deputies, ask_deputy, ask_office, 
 from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.rectification.problems.account import Account, accounts_of
 from evaluation.cycle.rectification.problems.raised import Candidate, awaiting_further_letter, keys_of
-from evaluation.cycle.rectification.queries import PLANS_WITHOUT_SIGN_OFF, due_if_late, left_office
+from evaluation.cycle.rectification.queries import FOLLOWED, PLANS_WITHOUT_SIGN_OFF, due_if_late, left_office
 from evaluation.cycle.rectification.states import DONE, ItemState
 from evaluation.cycle.rectification.transitions import is_office_for
 from evaluation.cycle.result.grading.from_count import time_to_plan_from, unrated_time_to_plan_from
-from evaluation.cycle.result.grading.poor_results import passed_again, told_result, with_poor_result
+from evaluation.cycle.result.grading.poor_results import passed_again, perhaps_poor, told_result, with_poor_result
 from evaluation.cycle.result.queries import measures_due, result_beside
 from evaluation.cycle.result.states import ResultState
 from evaluation.cycle.result.todos import ACKNOWLEDGE, has_named_reader, is_final
@@ -250,7 +250,7 @@ def outlasting_the_stage(plan: Plan) -> tuple[str, ...]:
     return () if rules_of(plan).sign_off else _AFTER_THE_MEASURES
 
 
-def on_mandate_event(action: str, **_kwargs: object) -> None:
+def on_mandate_event(by: Membership, action: str, **_kwargs: object) -> None:
     """Audit listener. A mandate whose last day passes is found by the sweep."""
     if action in {
         "roster.add_deputy",
@@ -267,6 +267,18 @@ def on_mandate_event(action: str, **_kwargs: object) -> None:
         "succession.take_back_by_election",
     }:
         follow_mandates()
+        _follow_returning_deputies(by.congress_id)
+
+
+def _follow_returning_deputies(congress_id: int) -> None:
+    """Derive the to-dos of empty lists anew: a deputy without a seat is asked for none, and may have one again."""
+    plans = Plan.objects.filter(congress=congress_id, state__in=FOLLOWED)
+    has_problems = perhaps_poor(plans) | Q(pk__in=_stored(DECIDE).values("subject_id"))
+    empty = Assessment.objects.filter(has_problems, plan__in=plans, mandate__isnull=False, items=None)
+    unasked = empty.exclude(pk__in=_stored(LIST, PLAN).values("subject_id")).exclude(pk__in=left_office())
+    if ids := list(unasked.values_list("pk", flat=True)):
+        with transaction.atomic():
+            refresh(Assessment, ids)
 
 
 def follow_mandates() -> None:

@@ -9,22 +9,27 @@ from django.utils import timezone
 
 from documents.facts.upward import Coverage
 from documents.papers import render
+from evaluation.base.core.models import Todo
+from evaluation.base.core.todos import refresh
 from evaluation.base.roster.models import Constituency, Deputy, Mandate, Term
 from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.states import Level
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.scheme import implementation_plan, mobilisation_notice
 from evaluation.cycle.plan.selection.reporting_again import reporting_again
 from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import has_left_office
+from evaluation.cycle.rectification.todos import LIST
+from evaluation.cycle.result.states import ResultState
 from evaluation.outcomes.appraisal.models import YearOutcome
 from evaluation.outcomes.appraisal.papers.duty_files import duty_file
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.appraisal.presenters.term_years import years_of
 from evaluation.outcomes.succession.actions.seats import change_term
+from tests.evaluation.base.roster.importing.test_table_imports import upload
 from tests.evaluation.outcomes.figures.term.office import AGAIN, excel, new_term, poor_result, printed
 from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
@@ -176,3 +181,22 @@ def test_the_file_of_a_past_term_keeps_the_post_of_that_time(people, signed_in):
     for mandate, post in zip(mandates, ("西山村会计", "南桥社区主任"), strict=True):
         assert duty_file(DutyFile(Mandate.objects.get(pk=mandate.pk), people.insider)).post == post
         assert post in signed_in(people.insider).get(reverse("duty_file", args=[mandate.pk])).text
+
+
+def told_of_a_poor_result(people):
+    about = poor_result(people, notified_at=timezone.now(), state=ResultState.FED_BACK).assessments.get()
+    refresh(Assessment, [about.pk])
+    return about
+
+
+def test_a_deputy_who_is_elected_again_still_owes_the_measures_for_a_poor_result(people, signed_in):
+    about, office = told_of_a_poor_result(people), signed_in(people.insider)
+    asked = Todo.objects.filter(subject_id=about.pk, kind=LIST.name)
+    assert asked.exists()
+    change_term(congress=people.town, number=16, started_on=date(2026, 1, 15), by=people.insider)
+    assert not asked.exists()
+    roster = "姓名,代表小组,选区,代表层级\n唐小溪,第一代表小组,第1选区,镇人大代表"
+    preview = upload(office, reverse("import_roster"), "table", roster)
+    office.post(preview, {"confirm": office.get(preview).context["preview"].digest})
+    assert new_term(people).mandates.get(deputy=people.deputy_mandate.deputy)
+    assert asked.exists()

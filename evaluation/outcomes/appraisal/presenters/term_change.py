@@ -16,6 +16,7 @@ from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import Mandate, Membership, PriorReport, Term
 from evaluation.base.roster.seats.holding import KEPT, not_ended
 from evaluation.cycle.opinion.queries import problems_put_off
+from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import Participation, Stage
 from evaluation.cycle.plan.steps import with_step
 from evaluation.cycle.plan.subjects import subject_name, subject_order
@@ -31,7 +32,7 @@ from evaluation.cycle.rectification.queries import (
 )
 from evaluation.cycle.rectification.queries import visible_to as items_visible_to
 from evaluation.cycle.rectification.states import DisputeState
-from evaluation.cycle.rectification.todos import DECIDE
+from evaluation.cycle.rectification.todos import DECIDE, LIST, PLAN
 from evaluation.cycle.rectification.transitions import decidable
 from evaluation.outcomes.appraisal.presenters.file_year import put_off_in_words
 from evaluation.outcomes.appraisal.queries import without_mandate
@@ -57,6 +58,12 @@ class TermChange:
     @cached_property
     def _earlier(self) -> QuerySet[PriorReport]:
         return open_earlier_problems(self.by)
+
+    @cached_property
+    def _unlisted(self) -> QuerySet[Assessment]:
+        """Those who have to rectify, and whose problems nobody has listed yet."""
+        asked = Todo.objects.filter(kind=LIST.name, congress=self.by.congress_id)
+        return lists_visible_to(self.by).filter(pk__in=asked.values("subject_id"))
 
     def _undecided(self) -> list[tuple[str, int, int]]:
         """Return name, year and number wherever problems still await the office's decision."""
@@ -89,9 +96,11 @@ class TermChange:
     def counts(self) -> dict[str, int]:
         closed = Q(state=State.CLOSED)
         undecided = Todo.objects.filter(kind=DECIDE.name, congress=self.by.congress_id)
-        sizes = _sizes(earlier=self._earlier, lists_undecided=undecided, concerns=self.concerns)
+        sizes = _sizes(
+            earlier=self._earlier, unlisted=self._unlisted, lists_undecided=undecided, concerns=self.concerns
+        )
         return {
-            "items": self.items.count() + sizes.pop("earlier"),
+            "items": self.items.count() + sizes.pop("earlier") + sizes.pop("unlisted"),
             **self.suggestions.aggregate(suggestions=Count("pk", filter=~closed), planned=Count("pk", filter=closed)),
             **sizes,
         }
@@ -143,6 +152,8 @@ class TermChange:
                 raised_in.get(item.code, item.year),
                 "",
             ]
+        for name, year in self._unlisted.order_by(subject_order(), "pk").values_list(subject_name(), "plan__year"):
+            yield [name, _("Rectification"), str(PLAN.title), _("Not begun"), None, None, "", year, ""]
         for report in self._earlier:
             name, state = report.mandate.distinct_name, _("Open, imported with an earlier report")
             yield [name, _("Rectification"), report.problem, state, None, None, "", report.year, ""]

@@ -27,6 +27,7 @@ from evaluation.cycle.result.states import ResultState
 from evaluation.outcomes.appraisal.models import YearOutcome
 from evaluation.outcomes.appraisal.papers.duty_files import duty_file
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
+from evaluation.outcomes.appraisal.presenters.term_change import TermChange
 from evaluation.outcomes.appraisal.presenters.term_years import years_of
 from evaluation.outcomes.succession.actions.seats import change_term
 from tests.evaluation.base.roster.importing.test_table_imports import upload
@@ -200,3 +201,13 @@ def test_a_deputy_who_is_elected_again_still_owes_the_measures_for_a_poor_result
     office.post(preview, {"confirm": office.get(preview).context["preview"].digest})
     assert new_term(people).mandates.get(deputy=people.deputy_mandate.deputy)
     assert asked.exists()
+
+
+def test_the_handover_list_has_a_deputy_whose_problems_are_still_to_be_listed(people):
+    about = told_of_a_poor_result(people)
+    page = TermChange(people.insider)
+    assert [row[:4] for row in page.sheet()[1]] == [["唐小溪", "整改", "列出问题，制定整改措施", "未开始"]]
+    assert page.counts["items"] == 1
+    add_item(assessment=about, problem="走访少", by=people.insider)
+    page = TermChange(people.insider)
+    assert ([row[2] for row in page.sheet()[1]], page.counts["items"]) == (["走访少"], 1)

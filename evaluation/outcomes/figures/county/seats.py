@@ -7,10 +7,11 @@ from typing import Any
 
 from django.db.models import Q
 
-from evaluation.base.roster.models import Congress, Mandate, PriorReport
+from evaluation.base.roster.models import Congress, Mandate, PriorReport, Term
 from evaluation.base.roster.models.deputy import detail_in_term
 from evaluation.base.roster.seats.holding import seated
-from evaluation.base.roster.seats.terms import counting_day, term_of_year
+from evaluation.base.roster.seats.reported import reports_of
+from evaluation.base.roster.seats.terms import counting_day, terms_in
 from evaluation.base.roster.states import Level
 from evaluation.cycle.archive.papers.who_reported import knows_the_term
 from evaluation.cycle.plan.models import Assessment, Plan
@@ -75,7 +76,7 @@ def level_figures(
 
 def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = ()) -> Roster:
     """Return the year's seats. Who has left since reporting in it keeps the seat from a successor."""
-    term = term_of_year(congress.pk, year)
+    term = _term_of_reports(congress, year)
     if term is None:
         return Roster()
     reported = Q(pk__in=[about.mandate_id for about in reporting])
@@ -97,6 +98,13 @@ def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = (
         heard_so_far=frozenset(seat_of[pk] for pk in heard),
         knows_earlier_years=knows_the_term(term, first_year.values(), year),
     )
+
+
+def _term_of_reports(congress: Congress, year: int) -> Term | None:
+    """Return the term whose deputies reported in the year. If those of both or neither did, it is the longer one."""
+    terms = terms_in(congress.pk, year)
+    heard = (term for term in terms if terms[1:] and reports_of(term.mandates.all(), None, [year]))
+    return next(heard, None) or next(iter(terms), None)
 
 
 def _successors(left: Sequence[Any], held: Sequence[Any]) -> set[int]:

@@ -11,7 +11,7 @@ from documents.facts.upward import Coverage
 from documents.papers import render
 from evaluation.base.core.models import Todo
 from evaluation.base.core.todos import refresh
-from evaluation.base.roster.models import Constituency, Deputy, Mandate, Term
+from evaluation.base.roster.models import Constituency, Deputy, Mandate, PriorReport, Term
 from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.states import Level
 from evaluation.cycle.archive.papers.year import presidium_report
@@ -29,6 +29,7 @@ from evaluation.outcomes.appraisal.papers.duty_files import duty_file
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.appraisal.presenters.term_change import TermChange
 from evaluation.outcomes.appraisal.presenters.term_years import years_of
+from evaluation.outcomes.figures.county.own_year import own_year
 from evaluation.outcomes.succession.actions.seats import change_term
 from tests.evaluation.base.roster.importing.test_table_imports import upload
 from tests.evaluation.outcomes.figures.term.office import AGAIN, excel, new_term, poor_result, printed
@@ -211,3 +212,22 @@ def test_the_handover_list_has_a_deputy_whose_problems_are_still_to_be_listed(pe
     add_item(assessment=about, problem="走访少", by=people.insider)
     page = TermChange(people.insider)
     assert ([row[2] for row in page.sheet()[1]], page.counts["items"]) == (["走访少"], 1)
+
+
+@pytest.mark.parametrize("first_day", [date(2026, 3, 1), date(2026, 6, 20)])
+def test_a_return_counts_the_term_in_which_the_years_reports_were_made(people, first_day):
+    PriorReport.objects.create(mandate=people.other_mandate, year=2025)
+    make_result(make_assessment(make_plan(people.town, year=2026), people.deputy_mandate), ("称职", 28))
+    before = own_year(people.town, 2026).figures.levels
+    change_term(congress=people.town, number=16, started_on=first_day, by=people.insider)
+    make_deputy(people.town, new_term(people), "莫远山")
+    assert own_year(people.town, 2026).figures.levels == before
+    assert sum(row.reported_in_term for row in before) == 2
+
+
+def test_a_return_counts_a_new_term_that_began_late_in_the_year_and_made_all_its_reports(people):
+    change_term(congress=people.town, number=16, started_on=date(2026, 10, 15), by=people.insider)
+    seats = [make_deputy(people.town, new_term(people), name, level="town") for name in ("莫远山", "路新")]
+    make_result(make_assessment(make_plan(people.town, year=2026), seats[0]), ("称职", 28))
+    (row,) = own_year(people.town, 2026).figures.levels
+    assert (row.deputies, row.reported) == (2, 1)

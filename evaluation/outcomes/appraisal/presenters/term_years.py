@@ -210,13 +210,20 @@ class _Years:
         for report in sorted(reports, key=self._was_in_other_term):
             seat, is_foreign = self.seats[report.mandate_id], self._was_in_other_term(report)
             self._add_imported_problems(report)
-            told = self.by_deputy[report.deputy_id].get(report.year)
+            told = self._year_of(report)
             if told is None or (is_foreign and not self._has_level_in_both(seat)):
                 continue
             if is_foreign and told.reports and not told.other_term:
                 continue
             told.other_term = seat.term_number if is_foreign else 0
             told.reports.append(report)
+
+    def _year_of(self, report: Report) -> FileYear | None:
+        """Return the year that tells of a report. One that counts for the seat is told even if the seat had ended."""
+        years, seat = self.by_deputy[report.deputy_id], self.mandates[report.deputy_id]
+        if report.mandate_id == seat.pk and report.year > max(years, default=0):
+            years[report.year] = FileYear(report.year, report.year == timezone.localdate().year, is_over=True)
+        return years.get(report.year)
 
     def _was_in_other_term(self, report: Report) -> bool:
         return all(self._is_of_other_term(self.seats[row.mandate_id]) for row in report.rows)

@@ -11,6 +11,7 @@ from documents.facts.upward import Coverage
 from documents.papers import render
 from evaluation.base.core.models import Todo
 from evaluation.base.core.todos import refresh
+from evaluation.base.roster.actions.mandates import end_mandate
 from evaluation.base.roster.models import Constituency, Deputy, Mandate, PriorReport, Term
 from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.states import Level
@@ -231,3 +232,13 @@ def test_a_return_counts_a_new_term_that_began_late_in_the_year_and_made_all_its
     make_result(make_assessment(make_plan(people.town, year=2026), seats[0]), ("称职", 28))
     (row,) = own_year(people.town, 2026).figures.levels
     assert (row.deputies, row.reported) == (2, 1)
+
+
+def test_a_report_stays_in_the_table_when_the_seat_is_later_said_to_have_ended_before_its_year(people, signed_in):
+    plan = make_plan(people.town, year=2026)
+    make_result(make_assessment(plan, people.deputy_mandate), ("称职", 28), grade="称职")
+    end_mandate(mandate=people.deputy_mandate, ended_on=date(2025, 12, 20), reason="辞职", by=people.insider)
+    (row,) = (
+        line for line in printed(signed_in(people.insider), reverse("term_table")).splitlines() if "唐小溪" in line
+    )
+    assert "| 称职 |" in row

@@ -174,7 +174,9 @@ def test_a_password_has_no_draft(people, desk):
 def test_saving_the_sheet_of_reports_first_reads_a_file_that_was_chosen(people, desk):
     plan = make_plan(people.town)
     report = open_report(assessment=make_assessment(plan, people.deputy_mandate), by=people.insider)
-    clerk = desk(people.insider).opens(reverse("report_sheet", args=[plan.code])).writes("唐小溪 实际日期", "3月4日")
+    clerk = desk(people.insider).opens(reverse("report_sheet", args=[plan.code]))
+    clerk.page.get_by_role("button", name="唐小溪 更多").click()
+    clerk.writes("唐小溪 实际日期", "3月4日")
     file = {"name": "唐小溪.docx", "mimeType": "application/octet-stream", "buffer": word("走访选民。")}
     clerk.page.locator("[name=documents]").set_input_files(file)
     with clerk.page.expect_navigation():

@@ -49,7 +49,7 @@ window.draftStore = (() => {
   const drop = ({ storage, name }) => storage.removeItem(name);
   const isOver = (item) => !(endOf(item) > Date.now());
   // A wrong clock only hides an account's drafts. The home page deletes them, by a time that the site believes.
-  const isOverForGood = (item) => item.storage === tab || (believedNow && !(endOf(item) > believedNow * 1000));
+  const isOverForGood = ({ storage, name }) => storage === tab || (believedNow && !(endOf({ storage, name }) > believedNow * 1000));
   const dropExpired = () => stored().filter(isOver).filter(isOverForGood).forEach(drop);
   dropExpired();
   setInterval(dropExpired, MINUTE / 4);

@@ -136,23 +136,25 @@ def is_taken_back(thing, state, by):
 
 
 def check_counts(town, things):
-    """Each counts where it came from. Only what waits, or was set aside before its letter, counts nowhere."""
+    """Each counts where it came from. Only what was set aside before its letter counts nowhere."""
     told = [thing for thing in things if thing.state == RaisedState.PASSED_ON or thing.handed_to == thing.about]
-    counted = [thing for thing in things if thing in told or thing.state == RaisedState.REFERRED]
+    counted = [thing for thing in things if thing in told or thing.state != RaisedState.SET_ASIDE]
     early, late = ([thing for thing in counted if thing.entrance in ways] for ways in (EARLY, LATE))
     referred = [sum(thing.state == RaisedState.REFERRED for thing in part) for part in (early, late)]
     brief, report = news_brief(town.plan.meetings.get()), presidium_report(town.plan)
     assert [brief.opinions, brief.remarks, brief.referred, brief.voiced_referred] == [len(early), len(late), *referred]
     assert [report.opinions, report.voiced] == [len(early), len(late)]
     assert [report.referred, report.voiced_referred] == referred
-    assert report.complaints == sum(thing.nature == "problem" for thing in early)
+    waiting = [thing for thing in early if thing.state == RaisedState.WAITING and thing not in told]
+    assert report.complaints == (0 if waiting else sum(thing.nature == "problem" for thing in early))
     for about in (town.tang, town.other):
         line = Year(town.plan, town.by).lines.get(pk=about.pk)
         assert line.opinions_kept == sum(thing.about == about for thing in counted)
         own, summary = [thing for thing in early if thing.about == about], opinion_summary(about)
         marks = {RaisedState.REFERRED: "（转交有关机关处理）", RaisedState.SET_ASIDE: "（不予采纳）"}
         worded = sorted(thing.wording + marks.get(thing.state, "") for thing in own if thing in told)
-        assert (summary.total, summary.withheld) == (len(own), len(own) - len(worded))
+        unread = sum(thing in waiting for thing in own)
+        assert (summary.total, summary.unread, summary.withheld) == (len(own), unread, len(own) - len(worded) - unread)
         assert sorted(row.title for row in summary.topics) == worded
         assert bool(find(town.plan, f"opinion_summary-{about.code}")) == bool(worded)
 

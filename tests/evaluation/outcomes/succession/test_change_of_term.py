@@ -226,7 +226,7 @@ def test_a_name_on_the_roster_is_asked_about(people, signed_in, vacancy):
     sent = {"name": "路新", "elected_on": "2026-12-20"}
     assert office.post(address, sent).status_code == 422
     assert office.post(address, sent | {"name": "唐小溪", "person": vacancy.deputy_id}).status_code == 409
-    office.post(address, sent | {"person": added.deputy_id})
+    office.post(address, sent | {"person": added.deputy_id, f"moves_{added.deputy_id}_20261220": "on"})
     take_back_by_election(by_election=Mandate.objects.get(pk=added.pk).by_election, by=people.insider)
     assert Mandate.objects.get(deputy__name="路新").started_on == added.started_on
 

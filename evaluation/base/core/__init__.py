@@ -1,1 +1,1 @@
-"""What all apps use: transitions, the event log, to-dos, jobs, notices and lists."""
+"""The mechanisms that all apps share: transitions, the audit log, to-dos, background jobs, notices and lists."""

@@ -30,8 +30,9 @@ def statements(table: str, vendor: str) -> list[str]:
 
 @contextmanager
 def unprotected(table: str) -> Iterator[None]:
-    """Drop the triggers for the duration of the block. Only to move old rows elsewhere, or to delete
-    unsealed rows about something that never was.
+    """Drop the table's triggers for the duration of the block.
+
+    Use this only to move old rows elsewhere, or to delete unsealed rows about something that was entered by mistake.
     """
     made = statements(table, connection.vendor)
     with transaction.atomic(), connection.cursor() as cursor:

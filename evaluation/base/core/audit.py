@@ -21,16 +21,17 @@ if TYPE_CHECKING:
 
     from evaluation.base.roster.models import Membership
 
-_Held = dict[str, list[tuple["Membership", "Model"]]]  # action → who did it to what
+_Held = dict[str, list[tuple["Membership", "Model"]]]  # action name → (actor, target) of each event
 _held: ContextVar[_Held | None] = ContextVar("held_events", default=None)
 _left: ContextVar[dict[Hashable, Callable[[], object]] | None] = ContextVar("left_to_the_end", default=None)
 
 
 @contextmanager
 def told_together(*actions: str) -> Iterator[None]:
-    """Tell the receivers of these actions once, at the end, with all their targets. Each is logged at once as ever.
+    """Send `event_logged` once for each of these actions, at the end of the block, with all the action's targets.
 
-    For a block in one transaction that is undone as a whole if any part fails, and that reads no to-dos.
+    The audit log is still written at once. The block must be one transaction that rolls back as a whole. It must not
+    read to-dos, because they are not refreshed until it ends.
     """
     held: _Held = {action: [] for action in actions}
     token = _held.set(held)
@@ -45,7 +46,7 @@ def told_together(*actions: str) -> Iterator[None]:
 
 @contextmanager
 def in_one_go() -> Iterator[None]:
-    """Mark a block of many actions in one transaction: what receivers leave to its end is done once."""
+    """Mark a block of many actions in one transaction, and run the work deferred by `at_the_end` when it ends."""
     left: dict[Hashable, Callable[[], object]] = {}
     token = _left.set(left)
     try:
@@ -57,7 +58,10 @@ def in_one_go() -> Iterator[None]:
 
 
 def at_the_end(key: Hashable, work: Callable[[], object]) -> bool:
-    """Leave work to the end of `in_one_go`, once for each key. Return False outside such a block."""
+    """Defer `work` to the end of the `in_one_go` block, once for each key.
+
+    Outside such a block, defer nothing and return False.
+    """
     if (left := _left.get()) is not None:
         left[key] = work
     return left is not None

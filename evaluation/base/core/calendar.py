@@ -1,8 +1,8 @@
-"""Working days in mainland China, and reminder times. Never reads the clock.
+"""Calculates working days in mainland China, and reminder times. It never reads the clock.
 
-A year's days off and worked weekends (调休) are announced by the State Council. They are those that an
-administrator entered, or else those of the notices that the library holidays has.
-In any other year only weekends and the statutory days are days off; pages use `is_known` to warn about this.
+The State Council announces each year's days off and working weekends (调休). An administrator can enter them; otherwise
+they come from the `holidays` library. In a year that neither source covers, only weekends and statutory holidays are
+days off. Pages use `is_known` to warn about such a year.
 """
 
 from collections.abc import Iterable, Mapping
@@ -26,7 +26,7 @@ FIRST_ENTERED_YEAR = 2027
 
 
 class Holiday(Enum):
-    """A public holiday. Its Chinese name is part of the name that the library gives its days."""
+    """A public holiday. Its Chinese name is a substring of the name that the `holidays` library gives its days."""
 
     NEW_YEAR = "New Year's Day", "元旦"
     SPRING_FESTIVAL = "Spring Festival", "春节"
@@ -44,7 +44,7 @@ class Holiday(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Arrangement:
-    """The days of one year's notice. Those around New Year may lie in the December before."""
+    """The days off and working weekends announced for one year. Those for New Year may be in the previous December."""
 
     year: int
     days_off: frozenset[date] = frozenset()
@@ -52,7 +52,7 @@ class Arrangement:
     entered_on: date = date.min
 
 
-Entries = tuple[Arrangement, ...]  # oldest first; a later one replaces an earlier one of its year
+Entries = tuple[Arrangement, ...]  # oldest first; a later entry replaces an earlier one for the same year
 
 
 def _entries() -> Entries:
@@ -61,7 +61,7 @@ def _entries() -> Entries:
 
 @cache
 def statutory_days(year: int) -> Mapping[date, Holiday]:
-    """The days that the law itself names (全国年节及纪念日放假办法), without any that is given in lieu or bridged."""
+    """Return the holidays named in the law (全国年节及纪念日放假办法), without days in lieu or bridge days."""
     named = holidays.country_holidays("CN", years=year, observed=False, language="zh_CN")
     return {
         day: holiday
@@ -73,11 +73,15 @@ def statutory_days(year: int) -> Mapping[date, Holiday]:
 
 @cache
 def _shipped(year: int) -> Arrangement | None:
-    """The library has worked weekends only from a notice. Without one, its days in lieu are guesses."""
+    """Return the year's arrangement from the `holidays` library, or None if the library lacks the announcement.
+
+    The library lists working weekends only for announced years. For other years its days in lieu are guesses.
+    """
     named = holidays.country_holidays("CN", years=year)
-    worked = frozenset(day for day in named.weekend_workdays if day.year == year)  # it lists some of other years
+    worked = frozenset(day for day in named.weekend_workdays if day.year == year)  # the library also lists other years
     days_off = set(named)
-    for holiday, step in product(list(days_off), (-ONE_DAY, ONE_DAY)):  # it leaves out the weekends that adjoin them
+    # The library omits the weekends next to a holiday, so add them.
+    for holiday, step in product(list(days_off), (-ONE_DAY, ONE_DAY)):
         day = holiday + step
         while day.weekday() >= SATURDAY and day not in named.weekend_workdays:
             days_off.add(day)
@@ -90,23 +94,23 @@ def _arrangement(year: int, entries: Entries) -> Arrangement | None:
 
 
 def arrangement_of(year: int) -> Arrangement | None:
-    """The entered or shipped days of a year."""
+    """Return the year's days off and working weekends: those entered by hand, or else those from the library."""
     return _arrangement(year, _entries())
 
 
 def is_known(year: int) -> bool:
-    """Whether the announced days off and worked weekends of this year are known."""
+    """Return whether the announced days off and working weekends of this year are known."""
     return bool(_shipped(year) or arrangement_of(year))
 
 
 def missing_year(today: date) -> int | None:
-    """The year to enter now, if any. The notice for the next one is usually out by December."""
+    """Return the year whose holidays should be entered now, if any. From December on, next year counts too."""
     years = [today.year, today.year + 1] if today.month == DECEMBER else [today.year]
     return next((year for year in years if not is_known(year)), None)
 
 
 def _is_worked(day: date, entries: Entries) -> bool | None:
-    """What the law or a notice says of this day; None for an ordinary weekday or weekend."""
+    """Return whether the law or an announcement makes this a working day, or None if neither mentions the day."""
     if day in statutory_days(day.year):
         return False
     for year in (day.year + 1, day.year) if day.month == DECEMBER else (day.year,):
@@ -123,19 +127,19 @@ def _works(day: date, entries: Entries) -> bool:
 
 
 def is_working_day(day: date) -> bool:
-    """Whether offices work on this day, allowing for moved holidays (调休)."""
+    """Return whether offices work on this day, allowing for moved holidays (调休)."""
     return _works(day, _entries())
 
 
 def is_day_off(day: date) -> bool:
-    """Whether this day is part of a holiday. An ordinary weekend is not."""
+    """Return whether this day is part of a holiday. An ordinary weekend is not."""
     return _is_worked(day, _entries()) is False
 
 
 def working_days_from(day: date, count: int) -> date:
-    """The working day that lies `count` working days after `day` (before it when negative).
+    """Return the working day that is `count` working days after `day`, or before it if `count` is negative.
 
-    Zero gives the day itself when it is a working day, else the next one.
+    A count of zero gives `day` itself if it is a working day, and otherwise the next working day.
     """
     return _counted(day, count, _entries())
 
@@ -152,7 +156,10 @@ def _counted(day: date, count: int, entries: Entries) -> date:
 
 
 def last_day_as_told(day: date, told_on: date) -> date:
-    """The first working day from `day` on. Days entered since somebody was told it never bring it forward."""
+    """Return a deadline that was announced on `told_on`: the first working day on or after `day`.
+
+    Holidays that were entered after the announcement can postpone the deadline, but never bring it forward.
+    """
     entries = _entries()
     earlier = sum(entry.entered_on < told_on for entry in entries)
     return max(_counted(day, 0, entries[:count]) for count in range(earlier, len(entries) + 1))
@@ -166,12 +173,12 @@ def working_days_between(first: date, last: date) -> int:
 
 
 def morning(day: date) -> datetime:
-    """Nine o'clock of that day in Shanghai."""
+    """Return 09:00 on that day, Shanghai time."""
     return datetime.combine(day, MORNING, SHANGHAI)
 
 
 def moments(due_on: date, *, before: Iterable[int], after: Iterable[int]) -> list[datetime]:
-    """Sorted reminder times: the due date, plus the given offsets in working days before and after it."""
+    """Return the sorted reminder times: on the due date, and the given numbers of working days before and after it."""
     days = {working_days_from(due_on, -count) for count in before}
     days |= {due_on}
     days |= {working_days_from(due_on, count) for count in after}
@@ -179,17 +186,17 @@ def moments(due_on: date, *, before: Iterable[int], after: Iterable[int]) -> lis
 
 
 def latest(due: Iterable[datetime], now: datetime) -> datetime | None:
-    """The last of these moments that is not after `now`."""
+    """Return the last of these times that is not after `now`, or None."""
     return max((moment for moment in due if moment <= now), default=None)
 
 
 def holiday_on(day: date) -> Holiday | None:
-    """The public holiday on this day, if any."""
+    """Return the public holiday that this day belongs to, or None."""
     if not is_day_off(day):
         return None
     if holiday := statutory_days(day.year).get(day):
         return holiday
-    # A bridge day is named after the statutory days that it joins; of two holidays, after the one listed first.
+    # A bridge day belongs to the statutory holiday that it adjoins. Between two, the one listed first wins.
     joined = set()
     for step in (-ONE_DAY, ONE_DAY):
         near = day

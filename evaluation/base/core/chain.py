@@ -21,9 +21,10 @@ def digest_of(entries: Iterable[tuple[object, ...]], before: str) -> tuple[str, 
 
 @dataclass(frozen=True)
 class Chain(Generic[SealRow]):
-    """The seals of one office over one table, oldest first. Each has a `digest`, and the two fields named here.
+    """One office's chain of seals over one table, oldest first.
 
-    `entries(after, until)`: the rows between two IDs, each beginning with its ID. `until=None`: all so far.
+    A seal has a `digest`, and the fields named by `last_id_field` and `count_field`. `entries(after, until)` returns
+    the rows between two IDs as tuples that begin with the ID. With `until=None` it returns all rows after `after`.
     """
 
     seals: "models.Manager[SealRow]"
@@ -32,7 +33,7 @@ class Chain(Generic[SealRow]):
     count_field: str
 
     def extend(self) -> SealRow | None:
-        """Seal the entries since the last seal; None if there are none. The caller holds a lock on the office."""
+        """Seal the entries added since the last seal, or return None if there are none. The caller locks the office."""
         before, after = self._end_of(self.seals.last())
         digest, count, last_id = digest_of(self.entries(after, None), before)
         if not count:
@@ -45,7 +46,10 @@ class Chain(Generic[SealRow]):
         is_genuine: Callable[[SealRow], bool] = lambda _seal: True,
         is_moved: Callable[[SealRow], bool] = lambda _seal: False,
     ) -> SealRow | None:
-        """The first seal whose entries were changed or removed. Those of a moved seal have left the database."""
+        """Return the first seal that is not genuine or whose entries were changed or removed, or None.
+
+        If `is_moved` is true for a seal, its entries have left the database and are not checked.
+        """
         before, after = self._end_of(None)
         for seal in self.seals.all():
             digest, until = self._end_of(seal)

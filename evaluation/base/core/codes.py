@@ -1,4 +1,4 @@
-"""Random codes: public ones stand in URLs instead of primary keys, and a private one lets a voter look up a case."""
+"""Generates random codes. A public code replaces the primary key in URLs; a private one lets a voter look up a case."""
 
 import hashlib
 import secrets
@@ -6,13 +6,13 @@ from typing import TYPE_CHECKING, Any
 
 from django.db import models
 
-# without 0/O, 1/I/L: people read these aloud and type them
+# 0, O, 1, I and L are left out, because people read these codes aloud and type them.
 ALPHABET = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
 PRIVATE_CODE_LETTERS = 16  # 79 bits: a private code cannot be guessed
 
 
 def public_code(length: int = 10) -> str:
-    """A random code of `length` letters (31 possibilities each; 10 letters are 49 bits)."""
+    """Return a random code of `length` characters. Ten characters carry 49 bits."""
     return "".join(secrets.choice(ALPHABET) for _ in range(length))
 
 
@@ -25,7 +25,7 @@ def new_private_code(sending_key: str = "") -> str:
 
 
 def private_code_digest(code: str) -> str:
-    """Return what is stored of a private code, which people type with spaces, hyphens and small letters."""
+    """Return the hash under which a private code is stored. Spaces, hyphens and letter case are ignored."""
     plain = "".join(letter for letter in code.upper() if letter.isalnum())
     return hashlib.sha256(plain.encode()).hexdigest()
 
@@ -37,7 +37,7 @@ else:
 
 
 class CodeField(CharField):
-    """The public code of a row."""
+    """A unique random code that identifies a row in URLs."""
 
     def __init__(self, **options: Any) -> None:
         options = {"max_length": 12, "unique": True, "default": public_code, "editable": False, **options}

@@ -20,7 +20,7 @@ OF_SCALE = {1: "1", 2: "17", 3: "147", 4: "1247", 5: "12457", 6: "123457", 7: "1
 
 
 def patterns_of(grades: int) -> list[str]:
-    """One pattern per grade, best first. Patterns repeat after seven grades."""
+    """Return one fill pattern per grade, best first. Patterns repeat after seven grades."""
     chosen = OF_SCALE[min(max(grades, 1), 7)]
     return [f"g{chosen[index % len(chosen)]}" for index in range(grades)]
 
@@ -29,7 +29,7 @@ def patterns_of(grades: int) -> list[str]:
 
 
 def as_picture(svg: str, kind: str = "svg") -> HttpResponse:
-    """`kind`: svg or pdf. Raises Http404 for any other."""
+    """Return the drawing as a response of this `kind`, "svg" or "pdf". Raise Http404 for any other kind."""
     if kind == "svg":
         return HttpResponse(svg, content_type="image/svg+xml")
     if kind == "pdf":
@@ -41,7 +41,7 @@ def as_picture(svg: str, kind: str = "svg") -> HttpResponse:
 
 
 def qr(text: str) -> SafeString:
-    """Render `text` with error correction M and the standard quiet zone. The page sets the size."""
+    """Render `text` as a QR code with error correction M and the standard quiet zone. The page sets the size."""
     drawn = io.BytesIO()
     segno.make(text, error="m", micro=False).save(
         drawn, kind="svg", border=4, xmldecl=False, svgns=True, nl=False, omitsize=True, light="#fff"

@@ -1,4 +1,4 @@
-"""What the shared mechanisms ask of higher apps."""
+"""Registries through which higher apps supply functions and data to `core`, which cannot import those apps."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from evaluation.base.core.undoing.reversals import Reversal
     from evaluation.base.roster.models import Congress, Membership
 
-# The prompts on a membership's home page. Each function runs at every request of that page.
+# Each function returns prompts for a membership's home page. All of them run at every request of that page.
 PROMPTS: Registry[Callable[[Membership], Iterable[Ask]]] = Registry()
 
 # By model label: how the to-dos of a model's rows are derived. Filled by `todos.derive`.
@@ -30,20 +30,21 @@ PRIVATE_TITLES: Registry[PrivateTitles] = Registry()
 # By the name of the transition: the undo buttons. Filled by `reversals.register`.
 REVERSALS: Registry[Reversal] = Registry()
 
-# By kind: the papers that belong to no plan. An app adds its own in its `catalogue.py`.
+# By kind of paper: the functions that make papers outside any plan. Each app registers them in its `catalogue.py`.
 OFFICE_PAPERS: Registry[Source] = Registry()
 
-# The name and bytes of the final version of the paper with this key, if the office has uploaded one.
+# Returns the name and bytes of the final version of the paper with this key, if the office has uploaded one.
 FINAL_FILE: Registry[Callable[[Congress, str], tuple[str, bytes] | None]] = Registry()
 
-# The name and bytes of the letter with this key, if it was issued.
+# Returns the name and bytes of the letter with this key, if the letter was issued.
 ISSUED_FILE: Registry[Callable[[Congress, str], tuple[str, bytes] | None]] = Registry()
 
-# The name and bytes of the paper with this key as it was kept, if its subject is final. It counts as downloaded.
+# Returns the name and bytes of the stored copy of the paper with this key, if the paper's subject is final. The call
+# counts as a download.
 KEPT_FILE: Registry[Callable[[Congress, str], tuple[str, bytes] | None]] = Registry()
 
-# A paper as a Word file in the office's own wording.
+# Renders a paper as a Word file in the office's own wording.
 RENDER_FOR_OFFICE: Registry[Callable[[Congress, Paper], bytes]] = Registry()
 
-# The years of holidays that were entered by hand. It is asked about every day, so it must answer from memory.
+# Returns the holidays that were entered by hand. It is called for every date checked, so it must not query each time.
 ENTERED_HOLIDAYS: Registry[Callable[[], Entries]] = Registry(default=tuple)

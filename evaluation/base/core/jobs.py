@@ -22,9 +22,10 @@ TRIED_AGAIN = gettext_noop("This attempt met a system error. The job will be tri
 
 
 class NotSent(Exception):  # noqa: N818 - an answer, not an error of the program
-    """Nothing was sent (connection or address refused): it may be tried again.
+    """Raised when a message was certainly not sent, so that a retry cannot send it twice.
 
-    `reason`: the other side's own words. `for_good`: it would refuse again. `wait`: it asks for this pause.
+    `reason` is the remote server's error message. `for_good` means that a retry would be refused too. `wait` is the
+    delay that the server asks for.
     """
 
     def __init__(self, reason: str = "", *, for_good: bool = False, wait: timedelta | None = None) -> None:
@@ -75,7 +76,7 @@ def wake_worker_after_commit(job: Job) -> None:
 
 
 def _wake(commit: _Commit) -> None:
-    """The first hook sends all jobs."""
+    """Send `jobs_enqueued` for all jobs of the transaction. Later on-commit hooks find the list empty."""
     waiting = list(commit)
     commit.clear()
     if waiting:

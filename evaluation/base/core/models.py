@@ -9,7 +9,7 @@ from evaluation.base.core.codes import CodeField
 
 
 class AuditEvent(models.Model):
-    """Who did what, when, written in the transaction of the action."""
+    """An entry of the audit log: who did what, and when. It is written in the action's transaction."""
 
     at = models.DateTimeField(auto_now_add=True)
     congress = models.ForeignKey("roster.Congress", models.PROTECT, null=True, related_name="+", db_index=False)
@@ -29,9 +29,11 @@ class AuditEvent(models.Model):
 
 
 class Recording(models.Model):
-    """An action that happened on paper or by telephone and was entered later: both times and both people.
+    """The record of an action that happened on paper or by telephone and was entered later.
 
-    With an owner it was recorded for somebody (代录). Without one the office entered its own work late (补录).
+    It stores when the action happened and whose action it was (the owner), and also when and by whom it was
+    entered. With an owner, it was recorded on somebody's behalf (代录). Without one, the office entered its own work
+    late (补录).
     """
 
     code = CodeField()
@@ -39,17 +41,17 @@ class Recording(models.Model):
     action = models.CharField(max_length=60)  # the transition's name
     target_type = models.CharField(max_length=40)
     target_id = models.BigIntegerField()
-    about = models.CharField(max_length=120, blank=True)  # whom it concerns, where that is not the owner
+    about = models.CharField(max_length=120, blank=True)  # whom the action concerns, if not the owner
     happened_on = models.DateField()
     entered_at = models.DateTimeField(auto_now_add=True)
     entered_by = models.ForeignKey("roster.Membership", models.PROTECT, related_name="+", db_index=False)
     note = models.CharField(max_length=200, blank=True)
-    # the owner is a deputy, an account, a unit, or somebody of whom only a name is known
+    # The owner is a deputy, an account, a department, or somebody who is known only by name.
     owner_name = models.CharField(max_length=120, blank=True)
     deputy = models.ForeignKey("roster.Deputy", models.PROTECT, null=True, blank=True, related_name="+")
     member = models.ForeignKey("roster.Membership", models.PROTECT, null=True, blank=True, related_name="+")
     department = models.ForeignKey("roster.Department", models.PROTECT, null=True, blank=True, related_name="+")
-    withdrawn_at = models.DateTimeField(null=True, blank=True)  # it was entered by mistake
+    withdrawn_at = models.DateTimeField(null=True, blank=True)  # set if the entry was a mistake
     dispute = models.CharField(max_length=500, blank=True)
     disputed_at = models.DateTimeField(null=True, blank=True)
     disputed_by = models.ForeignKey("roster.Membership", models.PROTECT, null=True, blank=True, related_name="+")
@@ -72,7 +74,7 @@ class Recording(models.Model):
 
     @property
     def owner(self) -> str:
-        """The owner's name as it is spelt now."""
+        """Return the owner's name. For a deputy, this is the current name in the roster."""
         return self.deputy.distinct_name if self.deputy else self.owner_name
 
 
@@ -130,7 +132,7 @@ class Job(models.Model):
 
 
 class LastRun(models.Model):
-    """When the sweep or the backup last ran, on whichever machine."""
+    """The time of a named system event, such as the last sweep or backup. All servers share these rows."""
 
     name = models.CharField(max_length=20, primary_key=True)
     at = models.DateTimeField()
@@ -239,7 +241,7 @@ class Todo(models.Model):
         return self.key
 
     def is_late_on(self, day: date) -> bool:
-        """Return whether its day has passed. One that lapses by itself, like the time to object, is never late."""
+        """Return whether the to-do is overdue on `day`. One that expires, like the time to object, is never overdue."""
         return self.due_on is not None and self.due_on < day and self.expires_on is None
 
 

@@ -42,7 +42,7 @@ def announce(
 
 
 def send(wanted: Sequence[Notice], *, outward: bool = True) -> list[Notice]:
-    """Save and return those that their readers have not had yet. The number of queries does not depend on how many."""
+    """Save and return the notices that their users have not received yet, in a constant number of queries."""
     each = {(notice.about, notice.user_id): notice for notice in wanted}
     earlier = Notice.objects.filter(about__in={about for about, _ in each}, user__in={user for _, user in each})
     known = set(earlier.values_list("about", "user_id"))

@@ -16,17 +16,18 @@ from evaluation.base.core.hooks import FINAL_FILE, ISSUED_FILE, KEPT_FILE, RENDE
 if TYPE_CHECKING:
     from evaluation.base.roster.models import Congress
 
-# makes one paper of a congress from its reference, such as a year or a code; None if there is no such paper
+# A function that makes one paper of a congress from a reference, such as a year or a code. It returns None if there is
+# no such paper.
 Source = Callable[["Congress", str], Paper | None]
 
 
 def of_year(make: Callable[["Congress", int], Paper]) -> Source:
-    """The source of a paper whose reference is its year."""
+    """Turn a function that takes a year into a `Source`."""
     return lambda congress, year: make(congress, int(year)) if re.fullmatch("20[0-9]{2}", year) else None
 
 
 def send_word(data: bytes, name: str, *, pdf: bool = False) -> HttpResponse:
-    """A Word file to download; `pdf`: as PDF. Raises LibreOfficeMissing."""
+    """Return a Word file as a download, converted to PDF if `pdf` is true. Conversion may raise LibreOfficeMissing."""
     kind = WORD
     if pdf:
         (data,) = to_pdf([data])
@@ -35,16 +36,17 @@ def send_word(data: bytes, name: str, *, pdf: bool = False) -> HttpResponse:
 
 
 def send_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
-    """The document as a Word file, or with `?as=pdf` as PDF."""
+    """Render the paper and return it as a Word download, or as PDF if the request has `?as=pdf`."""
     return send_word(render(paper), file_name(paper), pdf=request.GET.get("as") == "pdf")
 
 
 def send_office_paper(
     request: HttpRequest, congress: "Congress", paper: Paper, reference: object, prefix: str = "", *, key: str = ""
 ) -> HttpResponse:
-    """The same for one of `OFFICE_PAPERS`: its final version, or as it was issued or made final.
+    """Return one of the `OFFICE_PAPERS` as a download.
 
-    `prefix` comes before the usual file name. `key` is that of a letter.
+    The first of these that exists is sent: the uploaded final version, the issued letter, the stored copy. Otherwise
+    the paper is rendered now. `prefix` is put before the usual file name. A letter passes its own `key`.
     """
     key, pdf = key or f"{kind_of(paper)}-{reference}", request.GET.get("as") == "pdf"
     if final := FINAL_FILE.answer(congress, key):

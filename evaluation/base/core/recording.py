@@ -1,11 +1,11 @@
-"""Recording for somebody (代录): the office enters what happened on paper or by telephone, with its real day.
+"""Lets the office record an action on somebody's behalf (代录), with the day on which it really happened.
 
-There is no second set of actions. A transition says who may record it (`recorded=`), and the recorder runs the
-ordinary action with a membership that carries the entry:
+The “owner” is whoever did the action, on paper or by telephone. The “recorder” enters it. A transition says who may
+record it (`recorded=`), and the recorder runs the ordinary action with a membership that carries an `Entry`:
 
     raise_objection(result=result, text=text, by=recording(clerk, on=day, scans=scans))
 
-Inside an action, `happened_at(by)` is the time to store and `recording_of(by)` the row to refer to.
+Inside an action, `happened_at(by)` is the time to store, and `recording_of(by)` is the `Recording` to refer to.
 """
 
 from __future__ import annotations
@@ -36,13 +36,13 @@ if TYPE_CHECKING:
     from evaluation.base.core.forms.scans import ScannedFile
     from evaluation.base.roster.models import Department, Deputy, Membership
 
-FIRST_DAY = date(2000, 1, 1)  # anything earlier is a slip of the keyboard
+FIRST_DAY = date(2000, 1, 1)  # an earlier date is taken for a typing error
 RECORDED = gettext_noop("%(name)s recorded something for you that happened on %(day)s. Check that it is right.")
 
 
 @dataclass(frozen=True, slots=True)
 class Owner:
-    """Whose action it is: a deputy, an account, a unit, or only a name."""
+    """Whoever performed a recorded action: a deputy, an account, a department, or somebody known only by name."""
 
     name: str
     deputy_id: int | None = None
@@ -62,19 +62,20 @@ class Owner:
         return cls(department.name, department_id=department.pk)
 
 
-THE_OFFICE = Owner("")  # among several owners: the recorder may have done it in their own right
+THE_OFFICE = Owner("")  # stands for the recorder's own office in a list of possible owners
 
 
 @dataclass(frozen=True, slots=True)
 class Recordable:
-    """How a transition may be recorded.
+    """The rules for recording a transition on somebody's behalf.
 
-    by       who may record it. Nobody records anything about themselves: leave those rows out
-    owners   who may have done it to this row, the likeliest first; nobody if it is the office's own work
-    readers  the rows whose recordings and scans a membership may read, besides the owner and the recorder
-    about    whom the row concerns, if that is not the owner
-    deputies further owners, where one of many deputies may have done it; leave the recorder out
-    private  the note and scans are for `readers` alone, even if the owner or the recorder is not among them
+    - `by` selects the rows that a membership may record it for. It must exclude rows about the recorder.
+    - `owners` returns who may have done it to a row, the likeliest first. It is empty for the office's own work.
+    - `readers` returns the rows whose recordings and scans a membership may read, even if it is neither owner nor
+        recorder.
+    - `about` returns whom the row concerns, if that is not the owner.
+    - `deputies` returns further owners, where any of many deputies may have done it. It must exclude the recorder.
+    - `private` limits the note and scans to `readers`, even if that excludes the owner or the recorder.
     """
 
     by: Callable[[Membership], Q]
@@ -85,19 +86,19 @@ class Recordable:
     private: bool = False
 
     def owners_for(self, row: Model, by: Membership) -> list[Owner]:
-        """Everybody for whom `by` may record it."""
+        """Return every owner for whom `by` may record the action on this row."""
         return [*self.owners(row), *self.deputies(row, by)]
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """What the recorder says about an action."""
+    """The details that the recorder enters about an action: its day, a note, scans and the owner."""
 
     day: date
     note: str = ""
     scans: Sequence[ScannedFile] = ()
     owner: Owner | None = None
-    is_running: bool = False  # the action has begun: those that it calls belong to the same recording
+    is_running: bool = False  # true once the action has begun; actions that it calls share its recording
     row: Recording | None = None
 
 
@@ -107,18 +108,18 @@ RECORDABLE: dict[str, Recordable] = {}  # by the name of the transition
 def recording(
     by: Membership, *, on: date, note: str = "", scans: Sequence[ScannedFile] = (), owner: Owner | None = None
 ) -> Membership:
-    """`by` as the recorder of something that happened `on` that day. Name the `owner` if there are several."""
+    """Return a copy of `by` that records an action which happened `on` that day. Pass `owner` if there are several."""
     return _with_entry(by, Entry(on, note.strip(), scans, owner))
 
 
 def continuing(by: Membership, saved: Recording) -> Membership:
-    """`by` for a further action that stands on the same sheet: it gets no recording and no notification of its own."""
+    """Return a copy of `by` for a further action that shares the `saved` recording and sends no new notice."""
     owner = Owner(saved.owner_name, saved.deputy_id, saved.member_id, saved.department_id)
     return _with_entry(by, Entry(saved.happened_on, owner=owner, is_running=True, row=saved))
 
 
 def in_person(by: Membership) -> Membership:
-    """The same membership without an entry: for what the recorder does now, in their own right."""
+    """Return a copy of `by` without its entry, for an action that the recorder performs now and in person."""
     return _with_entry(by, None)
 
 
@@ -133,36 +134,36 @@ def entry_of(by: Membership) -> Entry | None:
 
 
 def recording_of(by: Membership) -> Recording | None:
-    """Inside an action: its recording, for a foreign key of the rows that it writes."""
+    """Return the `Recording` of the running action, or None. Rows that the action writes can refer to it."""
     entry = entry_of(by)
     return entry.row if entry and entry.row and entry.row.pk else None
 
 
 def owner_of(by: Membership) -> Owner | None:
-    """Inside an action: for whom it is being recorded."""
+    """Return the owner for whom the running action is recorded, or None."""
     entry = entry_of(by)
     return entry.owner if entry else None
 
 
 def acting_deputy_id(by: Membership) -> int | None:
-    """Inside an action, in place of `by.deputy_id`: the deputy who did it."""
+    """Return the ID of the deputy who did the action, recorded or not. Actions use this instead of `by.deputy_id`."""
     return (owner_of(by) or THE_OFFICE).deputy_id if entry_of(by) else by.deputy_id
 
 
 def acting_department_id(by: Membership) -> int | None:
-    """Inside an action, in place of `by.department_id`: the unit that did it."""
+    """Return the ID of the department that did the action. Actions use this instead of `by.department_id`."""
     return (owner_of(by) or THE_OFFICE).department_id if entry_of(by) else by.department_id
 
 
 def backdate(row: Model, by: Membership, field: str = "made_at") -> None:
-    """Put the time at which it happened into an `auto_now_add` field of a row that the action has just created."""
+    """If the action is being recorded, set a new row's `auto_now_add` field to the time when the action happened."""
     if entry_of(by):
         setattr(row, field, happened_at(by))
         row.save(update_fields=[field])
 
 
 def discard_recording(by: Membership) -> None:
-    """For an action that finds its work done already, as after a double click: keep no second recording."""
+    """Delete the running action's recording. Call this if the work was already done, as after a double click."""
     if saved := recording_of(by):
         saved.delete()
 
@@ -173,7 +174,10 @@ def happened_on(by: Membership) -> date:
 
 
 def happened_at(by: Membership) -> datetime:
-    """Now, or noon of an earlier day. Nobody gave that hour: where there is a recording, show the day alone."""
+    """Return when the action happened: now, or noon if it is recorded for an earlier day.
+
+    Noon is only a placeholder, so pages should show a recorded action's date without the time.
+    """
     day = happened_on(by)
     return timezone.now() if day == timezone.localdate() else timezone.make_aware(datetime.combine(day, time(12)))
 
@@ -181,9 +185,10 @@ def happened_at(by: Membership) -> datetime:
 def check_event_day(
     day: date, first: date | datetime | None = None, what: object = "", *, ahead: type[Refusal] = DayInFuture
 ) -> None:
-    """The one check of the day on which something happened: not after today, and not before `first`.
+    """Check that the day of a past event is neither after today nor before `first`.
 
-    `what` is a sentence about `first`. Raises DayTooEarly, or `ahead` for a day that is still to come.
+    Raise `ahead` for a future day and DayTooEarly for an early one. `what` is a sentence for the error message that
+    says what happened at `first`.
     """
     if day > timezone.localdate():
         raise ahead(day=date_format(day))
@@ -195,7 +200,7 @@ def check_event_day(
 
 
 def event_day_error(day: date | None) -> str:
-    """`check_event_day` for a field or a row of a spreadsheet: what is wrong with the day, or nothing."""
+    """Return the error of `check_event_day` as a message for a form field or a spreadsheet row, or "" if none."""
     try:
         if day:
             check_event_day(day)
@@ -207,13 +212,13 @@ def event_day_error(day: date | None) -> str:
 
 
 def check_not_before(by: Membership, earliest: date | datetime | None, what: object) -> None:
-    """Raise DayTooEarly if the recorded day lies before `what`, which happened at `earliest`."""
+    """Raise DayTooEarly if the recorded day is before `earliest`. The sentence `what` says what happened then."""
     if entry_of(by):
         check_event_day(happened_on(by), earliest, what)
 
 
 def recordings_of(*targets: Model | QuerySet[Any]) -> QuerySet[Recording]:
-    """The recordings of these rows, or of the rows of these querysets, in the order of entry; no withdrawn one."""
+    """Return the recordings of these rows or querysets in the order of entry, without withdrawn ones."""
     wanted = Q(pk__in=[])
     for target in targets:
         if isinstance(target, Model):
@@ -224,7 +229,7 @@ def recordings_of(*targets: Model | QuerySet[Any]) -> QuerySet[Recording]:
 
 
 def withdraw_recordings(mistaken: QuerySet[Recording]) -> None:
-    """For an action that takes an entry back. The owner and the office still find it, marked; its scans go."""
+    """Mark the recordings as withdrawn and delete their scans. The owner and the office can still see them."""
     for scan in Scan.objects.filter(recording__in=mistaken):
         delete_scan(scan)
     Recording.objects.filter(pk__in=mistaken.values("pk")).update(withdrawn_at=timezone.now())
@@ -242,7 +247,7 @@ def delete_scan(scan: Scan) -> None:
 
 
 def about_rows(rows: QuerySet[Any]) -> Q:
-    """Selects the recordings of these rows."""
+    """Return a Q that selects the recordings of these rows."""
     return Q(target_type=_type_of(rows.model), target_id__in=rows.order_by().values("pk"))
 
 
@@ -251,7 +256,7 @@ def _type_of(model: type[Model]) -> str:
 
 
 def begin(name: str, recordable: Recordable, row: Model, by: Membership, entry: Entry) -> Membership:
-    """For `@action`: check the entry and save its row. Return the membership that the action runs with."""
+    """Check the entry, save its `Recording`, and return the membership to run the action with. `@action` calls this."""
     today = timezone.localdate()
     check_event_day(entry.day)
     owners = recordable.owners_for(row, by)
@@ -261,7 +266,7 @@ def begin(name: str, recordable: Recordable, row: Model, by: Membership, entry: 
     if owner == THE_OFFICE or (owner and owner.member_id and by.user_id in _users_of(owner)):
         owner = None  # the recorder's own work, perhaps in another role
     if owner is None and entry.day == today and not entry.scans and not entry.note:
-        return _with_entry(by, replace(entry, is_running=True))  # nothing to keep beyond the log
+        return _with_entry(by, replace(entry, is_running=True))  # the audit log is enough; no `Recording` is needed
     whose = owner or THE_OFFICE
     saved = Recording.objects.create(
         congress_id=by.congress_id,
@@ -281,7 +286,10 @@ def begin(name: str, recordable: Recordable, row: Model, by: Membership, entry: 
 
 
 def finish(by: Membership, made: Model | None) -> None:
-    """For `@action`, once it has succeeded: store the scans and tell the owner. `made`: a row that it created."""
+    """Store the scans and notify the owner. `@action` calls this after the action has succeeded.
+
+    If the action created a row, `made` is that row, and the recording is attached to it.
+    """
     entry, saved = entry_of(by), recording_of(by)
     if entry is None or saved is None:
         return
@@ -290,7 +298,7 @@ def finish(by: Membership, made: Model | None) -> None:
         saved.save(update_fields=["target_type", "target_id"])
     save_scans(saved, entry.scans)
     if entry.owner:
-        announce(  # not outward: a call to the owner about each sheet would cost more than entering it
+        announce(  # Notify on the site only: telephoning the owner about each entry would take longer than entering it.
             congress_id=saved.congress_id,
             to=_users_of(entry.owner),
             key=f"recorded:{saved.code}",
@@ -302,7 +310,7 @@ def finish(by: Membership, made: Model | None) -> None:
 
 
 def logged_with(by: Membership) -> dict[str, str]:
-    """What the audit log keeps of a recording, beside the recorder and the time of entry."""
+    """Return the facts about the recording to add to the audit log; empty if the action is not being recorded."""
     saved = recording_of(by)
     if saved is None:
         return {}

@@ -1,6 +1,6 @@
-"""Notices refer to a private title instead of copying it, and each reader is shown what they may read at that moment.
+"""Keeps private titles out of stored notices. A title is looked up when a notice is shown, if the reader may see it.
 
-A notice stores a neutral name, such as a number, and beside it where the title is:
+A notice stores a neutral name, such as a number, and a reference to the row that has the title:
 
     {"title": "三次会议第12号建议", "title@": "suggestion.suggestion:40"}
 """
@@ -24,7 +24,10 @@ SUFFIX = "@"
 
 @dataclass(frozen=True, slots=True)
 class PrivateTitles:
-    """`visible_to`: the owning module's rule. `neutral_name`: what anybody may call a row."""
+    """A model whose titles are private.
+
+    `visible_to` returns the rows that a membership may read. `neutral_name` returns a name that anybody may see.
+    """
 
     model: type[Model]
     visible_to: Callable[["Membership"], QuerySet[Any]]
@@ -36,19 +39,19 @@ def register(titles: PrivateTitles) -> None:
 
 
 def refer(name: str, row: Model) -> dict[str, str]:
-    """The facts that stand for the row's title under this name."""
+    """Return the notice facts for the placeholder `name`: the row's neutral name and a reference to the row."""
     label = row._meta.label_lower  # noqa: SLF001 - Django documents it
     return {name: PRIVATE_TITLES[label].neutral_name(row), name + SUFFIX: f"{label}:{row.pk}"}
 
 
 def refer_to_subject(name: str, label: str, pk: int) -> dict[str, str]:
-    """`refer` for the subject of a to-do. Empty if its kind has no private titles."""
+    """Return the facts of `refer` for a to-do's subject, or {} if the row is gone or its model has no private titles."""
     row = PRIVATE_TITLES[label].model._default_manager.filter(pk=pk).first() if label in PRIVATE_TITLES else None  # noqa: SLF001 - Django documents it
     return refer(name, row) if row else {}
 
 
 def texts_of(notices: Sequence[Notice], readers: Iterable["Membership"]) -> list[str]:
-    """Each notice's sentence, with the titles that one of these roles may read now."""
+    """Return the text of each notice, with the private titles that any of these memberships may read now."""
     wanted: dict[str, set[int]] = defaultdict(set)
     for notice in notices:
         for label, _colon, pk in (reference.partition(":") for reference in _references(notice).values()):

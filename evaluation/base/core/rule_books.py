@@ -37,15 +37,15 @@ class BaseRuleBook(ABC, Generic[R]):
 
     @abstractmethod
     def parse(self, data: dict[str, Any] | None) -> R:
-        """The rules of a version; for None, those that apply until the office sets its own."""
+        """Return the rules stored in `data`, or the default rules if `data` is None."""
 
     @cached_property
     def versions(self) -> list[tuple[date, R]]:
-        """The latest first."""
+        """Return (start date, rules) for every version, the latest first."""
         versions = self.model._default_manager.filter(congress=self.congress_id).reverse()  # noqa: SLF001 - documented
         return [(since, self.parse(data)) for since, data in versions.values_list("since", "data")]
 
     def on(self, day: date | None = None) -> R:
-        """The rules in force on `day` (default today)."""
+        """Return the rules in force on `day`, which defaults to today."""
         wanted = day or timezone.localdate()
         return next((rules for since, rules in self.versions if since <= wanted), None) or self.parse(None)

@@ -1,4 +1,4 @@
-"""The events that the shared mechanisms send to higher apps."""
+"""The Django signals that `core` sends to higher apps."""
 
 from django.dispatch import Signal
 

@@ -63,13 +63,13 @@ if TYPE_CHECKING:
     from evaluation.base.core.free_text.search import TextSearch
 
 
-LONGEST = 100  # characters of a search
+LONGEST = 100  # the maximum length of a search query
 
 
 class Column(django_tables2.Column):
-    """A column that can be sorted if `order_by` says by what."""
+    """A column that is sortable only if it is given `order_by`."""
 
-    empty_values = ()  # `render_…` is called for every row
+    empty_values = ()  # so that `render_…` is called for empty values too
 
     def __init__(
         self, verbose_name: str | Promise, *, order_by: str | Sequence[str] | None = None, **options: Any
@@ -77,17 +77,17 @@ class Column(django_tables2.Column):
         super().__init__(verbose_name, order_by=order_by, orderable=order_by is not None, **options)
 
     def render(self, value: object, record: object, bound_column: Any) -> object:
-        """The value itself. Raises the error of a wrong accessor, which the library would show as an empty cell."""
+        """Return the value. A wrong accessor raises here; django-tables2 would silently show an empty cell."""
         return bound_column.accessor.resolve(record) if value is None else value
 
     def order(self, queryset: QuerySet[Any], is_descending: bool) -> tuple[QuerySet[Any], bool]:  # noqa: FBT001
-        """Rows of equal value keep the usual order of the list, so that no page misses one."""
+        """Sort by this column. Ties keep the list's default order, so that pagination never skips a row."""
         keys = [_sort_key(queryset, key) for key in (self.order_by.opposite if is_descending else self.order_by)]
         return queryset.order_by(*keys, *queryset.query.order_by, "pk"), True
 
 
 def _sort_key(rows: QuerySet[Any], key: str) -> str | OrderBy:
-    """A column that sorts by pinyin follows the office's order of names; other text, the numbers in it."""
+    """Return the `order_by` term for a key: names sort in the office's order, and other text in natural order."""
     path, descending = key.removeprefix("-"), key.startswith("-")
     if path.endswith("pinyin"):
         return OrderBy(name_key(path.removesuffix("pinyin")), descending=descending)
@@ -101,7 +101,7 @@ class NumberColumn(Column):
 
 
 class StateColumn(Column):
-    """A state in words, marked as `marks` says: state → done, now or late."""
+    """A column that shows a state's label. `marks` maps each state to a CSS class: done, now or late."""
 
     def __init__(self, verbose_name: str | Promise, *, marks: Mapping[str, str], **options: Any) -> None:
         super().__init__(verbose_name, **options)
@@ -116,7 +116,7 @@ class StateColumn(Column):
 
 
 class TemplateColumn(django_tables2.TemplateColumn):
-    """A cell with a template of its own; the Excel file, if the column is in it, holds the plain value."""
+    """A column rendered by a template. It is not exported by default; if it is, the Excel file has the plain value."""
 
     def __init__(
         self, verbose_name: str | Promise, template_name: str, *, exclude_from_export: bool = True, **options: Any
@@ -136,34 +136,35 @@ class TemplateColumn(django_tables2.TemplateColumn):
 class Table(django_tables2.Table):
     list_key: ClassVar[str]  # an office's chosen columns are stored under it, so it never changes
     title: str | Promise = ""
-    search: Sequence[str] = ()  # lookups; one of them must match
-    reads: Sequence[str] = ()  # where the rows are wide: the only columns that cells and links need
-    excel_language: str | None = None  # of the headings, if it is not the reader's
-    has_excel = False  # whether export links stand below it: only where a view answers them
-    has_title_row = False  # in the Excel file: for a list that is printed and signed, without empty columns
-    excel_address = ""  # of that view, if it is not the page's own
-    optional: Sequence[str] = ()  # columns that only a file has, and only if the office chooses them
-    exported: Sequence[str] = ()  # the columns of the file that is being made, for `complete`
+    search: Sequence[str] = ()  # the lookups that `?q=` searches; a row matches if any of them does
+    reads: Sequence[str] = ()  # if set, only these fields are loaded; use it for models with large rows
+    excel_language: str | None = None  # the language of the Excel file, if not the user's
+    has_excel = False  # whether to show export links; set it only if a view answers them
+    has_title_row = False  # for a list that is printed and signed: Excel gets a title row and no empty columns
+    excel_address = ""  # the URL of the export view, if it is not the page's own
+    optional: Sequence[str] = ()  # columns that are exported only if the office chooses them, and never shown
+    exported: Sequence[str] = ()  # the columns of the export in progress, which `complete` may read
     per_page = 50
-    # on a phone: "cards brief" runs the values on in one line, "cards brief named" each after its heading
+    # The CSS classes for phones: "cards brief" puts a row's values on one line; "cards brief named" adds headings.
     looks = "cards"
-    counted_ahead = 1000  # rows behind the page: to count ten years of them would take longer than all the rest
-    has_more = False  # than were counted
+    counted_ahead = 1000  # rows are counted only this far past the current page, because a full count is slow
+    has_more = False  # whether there are more rows than were counted
     search_is_cut = False
 
     def __init__(self, rows: QuerySet[Any] | Sequence[Any], **options: Any) -> None:
         super().__init__(rows, **{"attrs": {"class": self.looks}, "orderable": False, **options})
         if isinstance(rows, QuerySet) and "order_by" not in options:
-            # the library sorts again by the columns that it recognises in the order, which can change that order
+            # django-tables2 re-sorts by the ordering keys that match its columns, which can change the order. Undo
+            # that.
             if self.data.data.query.order_by[:1] != rows.query.order_by[:1]:
-                self._order_by = None  # no heading claims it
+                self._order_by = None  # show no column as the sorted one
             self.data.data = rows
 
     def complete(self, rows: Sequence[Any]) -> None:
-        """Give the rows of a page what their query leaves out: sums that would be worked out for every row to sort."""
+        """Override to add values to the fetched rows, such as sums that are too slow to compute for the whole list."""
 
     def notes(self) -> Sequence[str]:
-        """Return the lines below the table in the Excel file."""
+        """Return the lines to print below the table in the Excel file."""
         return ()
 
     def text_search(self, typed: str) -> TextSearch | None:  # noqa: ARG002 - for subclasses
@@ -171,14 +172,14 @@ class Table(django_tables2.Table):
         return None
 
     def search_filter(self, typed: str) -> Q:
-        """The rows that `?q=` asks for."""
+        """Return a Q that selects the rows matching the search text."""
         if texts := self.text_search(typed):
             return texts.matches()
         return reduce(or_, (word_filter(lookup, typed) for lookup in self.search))
 
     @cached_property
     def cell_context(self) -> Context:
-        """One for the templates of all cells: the library would run the context processors for each."""
+        """Return one template context for all cells. django-tables2 would run the context processors for each cell."""
         request = getattr(self, "request", None)
         given = getattr(self, "context", Context()).flatten()
         return Context(given | ({"request": request, **csrf(request)} if request else {}))
@@ -189,10 +190,11 @@ class Table(django_tables2.Table):
 
 
 def word_filter(lookup: str, word: str) -> Q:
-    """Chinese has no capitals. For `icontains` PostgreSQL would still put every row into capitals, which is slow.
+    """Return a Q that searches for `word` with this lookup.
 
-    A constituency or a group is also found by another spelling of its number. Other text is also found without the
-    spaces that were typed, as in “tang xiao”.
+    A constituency or group also matches if its number is written differently. Other text also matches without the typed
+    spaces, as in “tang xiao”. A word without letter case, such as a Chinese one, uses `contains`, because `icontains`
+    is slow on PostgreSQL.
     """
     if lookup.endswith(("constituency__name__mentions", "group__name__mentions")) and (pattern := any_numerals(word)):
         return Q(**{lookup: word}) | Q(**{lookup.replace("__mentions", "__regex"): pattern})
@@ -205,18 +207,21 @@ def word_filter(lookup: str, word: str) -> Q:
 
 
 def by_name(path: str = "") -> tuple[str, ...]:
-    """For `search`: a part of the name, or the beginning of its pinyin or initials. `path` leads to the person."""
+    """Return `search` lookups for part of a name, or the start of its pinyin or initials.
+
+    `path` is the lookup path to the person, and ends in "__".
+    """
     return f"{path}name__mentions", f"{path}pinyin__istartswith", f"{path}initials__istartswith"
 
 
 def number_of(rows: QuerySet[Any], field: str, outer: str = "pk") -> Coalesce:
-    """For `annotate`: how many of these refer by `field` to the outer row. Counted only for rows that are read."""
+    """Return a subquery for `annotate` that counts the `rows` whose `field` refers to the outer row."""
     counted = rows.filter(**{field: OuterRef(outer)}).order_by().values(field).annotate(found=Count("*"))
     return Coalesce(Subquery(counted.values("found")), 0)
 
 
 def looked_for(request: HttpRequest) -> str:
-    """What `?q=` asks for; nobody types more, and SQLite refuses to compare with a whole book."""
+    """Return the search text in `?q=`, cut to `LONGEST` characters because SQLite rejects very long patterns."""
     return request.GET.get("q", "").strip()[:LONGEST]
 
 
@@ -232,7 +237,10 @@ def render_list(
     *,
     excel: bool = True,
 ) -> HttpResponse:
-    """A page of the table as searched and sorted, or all of it as an Excel file. `excel=False` offers no file."""
+    """Return one page of the searched and sorted table, or all rows as an Excel file if the request asks for that.
+
+    With `excel=False` the list offers no export.
+    """
     table.request, table.has_excel = request, excel
     typed = looked_for(request)
     if typed and table.search:
@@ -258,7 +266,7 @@ def table_as_excel(request: HttpRequest, table: Table) -> HttpResponse:
     columns = columns_asked(request, offer)
     table.exported = [column.name for column in columns]
     table.data.data = _completed(table, table.data.data)
-    on_progress = getattr(request, "on_progress", None)  # where a worker makes the file
+    on_progress = getattr(request, "on_progress", None)  # set only when a worker makes the file
     with translation.override(table.excel_language or translation.get_language()):
         lines = []
         for number, line in enumerate(values_of(table, table.exported)):
@@ -292,9 +300,9 @@ def rows_as_excel(
     *,
     signed: Sequence[str] = (),
 ) -> HttpResponse:
-    """`table_as_excel` for a list that has no `Table`. Its page includes `ui/columns_link.html`.
+    """Export plain rows as `table_as_excel` exports a `Table`. The list's page includes `ui/columns_link.html`.
 
-    A list with lines to be `signed` below it has its title above it.
+    `signed` holds signature lines to print below the rows. If there are any, the worksheet also gets a title row.
     """
     offer = Offer.of_headings(list_key, title, heading)
     if page := choice_page(request, offer):
@@ -306,7 +314,7 @@ def rows_as_excel(
 
 
 def _count_ahead(table: Table, rows: QuerySet[Any], page: str) -> None:
-    """Count the rows up to this page and some way beyond. The page then says "more than"."""
+    """Count the rows only up to `counted_ahead` past this page. If there are more, the page says "more than"."""
     most = (int(page[:6]) if page.isdecimal() else 1) * table.per_page + table.counted_ahead
     count = rows.values("pk").order_by()[: most + 1].count()
     table.has_more = count > most
@@ -314,7 +322,7 @@ def _count_ahead(table: Table, rows: QuerySet[Any], page: str) -> None:
 
 
 def _is_of_rows(data: QuerySet[Any] | Sequence[Any]) -> TypeGuard[QuerySet[Any]]:
-    """Not of values, nor a list."""
+    """Return whether `data` is a queryset of model instances, and not a `values()` queryset or a list."""
     return isinstance(data, QuerySet) and getattr(data, "_fields", None) is None
 
 
@@ -333,18 +341,21 @@ def _completed(table: Table, rows: QuerySet[Any] | Sequence[Any]) -> list[Any]:
 
 
 def as_excel(name: str, heading: Sequence[str], rows: Sequence[Sequence[Value]]) -> HttpResponse:
-    """A download called `name`.xlsx; its sheet bears the same name."""
+    """Return the download `name`.xlsx, which has one worksheet of the same name."""
     return send_excel(name, [Sheet(name, heading, rows)])
 
 
 def statistics_as_excel(name: str, sections: Iterable[Any]) -> HttpResponse:
-    """One sheet of all sections. Each has a `title` and `lines`, and these have `words`, `count` and `share`."""
+    """Return an Excel download with all sections of the statistics on one worksheet.
+
+    Each section has a `title` and `lines`. Each line has `words`, `count` and `share`.
+    """
     rows = [(one.title, line.words, line.count, percent_of(line.share)) for one in sections for line in one.lines]
     return as_excel(name, [_("Section"), _("Statistic"), _("Count"), _("Share (%)")], rows)
 
 
 def send_excel(name: str, sheets: Iterable[Sheet]) -> HttpResponse:
-    """Several sheets in one download. Times are those on the wall."""
+    """Return an Excel download with these worksheets. Times are converted to local time."""
     local = [replace(sheet, rows=[[_on_the_wall(value) for value in row] for row in sheet.rows]) for sheet in sheets]
     return download(to_xlsx(local), f"{name}.xlsx", MEDIA_TYPE)
 

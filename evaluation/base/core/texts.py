@@ -21,5 +21,5 @@ def clean_text(text: str, max_length: int) -> str:
 
 
 def bare(text: str) -> str:
-    """Return the text as it is compared: without outer space and the closing full stop."""
+    """Return the text without surrounding whitespace and final Chinese full stops, for comparison."""
     return text.strip().rstrip("。")

@@ -1,8 +1,10 @@
-"""To-dos are derived: a rule reads the rows of some subjects and says who is asked for what.
+"""Derives to-dos from the data. A rule reads some rows, called subjects, and returns who must do what about them.
 
-    refresh(Assessment, [17])     after an action, in its transaction
+Call this after an action, in its transaction:
 
-A rule takes many subjects at once: one deputy and a thousand cost the same number of queries.
+    refresh(Assessment, [17])
+
+A rule takes many subjects at once, so one deputy and a thousand cost the same number of queries.
 """
 
 from collections import defaultdict
@@ -27,7 +29,7 @@ WRITTEN = ("role", "group_id", "department_id", "deputy_id", "member_id", "due_o
 
 @dataclass(frozen=True, slots=True)
 class Who:
-    """A person by membership or as a deputy, else whoever holds a role (in a group or a department)."""
+    """The assignee of a to-do: a membership, a deputy, or else anybody with the role (in the group or department)."""
 
     role: str
     group_id: int | None = None
@@ -36,18 +38,18 @@ class Who:
     department_id: int | None = None
 
 
-KINDS: "dict[str, Kind]" = {}  # by name; every kind that is made
+KINDS: "dict[str, Kind]" = {}  # by name; each `Kind` adds itself
 
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """A sort of to-do: its name in the rows, what it asks for, on which page, and the actions that answer it."""
+    """A kind of to-do: its stored name, its title, the page where it is done, and the actions that complete it."""
 
     name: str
     title: str | Promise
     page: str
     actions: tuple[str, ...]
-    to_record: str | Promise = ""  # the title where the office is asked in place of a person without an account
+    to_record: str | Promise = ""  # the title shown when the office acts for a person without an account
 
     def __post_init__(self) -> None:
         KINDS[self.name] = self
@@ -63,7 +65,7 @@ class Kind:
         due_on: date | None = None,
         expires_on: date | None = None,
     ) -> Todo:
-        """One to-do, not saved. `part` tells several of one kind about one subject apart."""
+        """Return an unsaved to-do. `part` distinguishes several to-dos of the same kind about the same subject."""
         subject = about._meta.label_lower  # noqa: SLF001 - Django documents it
         return Todo(
             key=f"{self.name}:{subject}:{about.pk}{part and f':{part}'}",
@@ -84,7 +86,7 @@ class Kind:
 
 @dataclass(frozen=True, slots=True)
 class Reminders:
-    """How many working days before and after a to-do's deadline people are reminded; always on the day, too."""
+    """The numbers of working days before and after a deadline on which to remind. The deadline itself is included."""
 
     before: tuple[int, ...]
     after: tuple[int, ...]
@@ -92,12 +94,15 @@ class Reminders:
 
 @dataclass(frozen=True, slots=True)
 class Subject:
-    """What to-dos may be about: its rows, the rule that derives the to-dos, and the name shown for a row.
+    """Describes a model whose rows have to-dos.
 
-    read       adds to the rows what the rule reads beside them, and may leave out those that can have no to-dos
-    shown      the fields that a list of to-dos reads
-    label      turns their values into the row's code in addresses and its name; dates come as ISO text
-    reminders  the days, or a function that finds them by the to-dos' `period`; None: nobody is reminded
+    - `rows` returns the base queryset.
+    - `rule` returns the to-dos that the given rows should have now.
+    - `read` adds the related data that the rule needs, and may filter out rows that cannot have to-dos.
+    - `shown` names the fields that a list of to-dos loads for each row.
+    - `label` turns the values of those fields into the row's URL code and display name. Dates arrive as ISO strings.
+    - `reminders` gives the reminder days, or is a function that finds them from a to-do's `period`. With None, nobody
+        is reminded.
     """
 
     rows: Callable[[], QuerySet[Any]]
@@ -115,7 +120,7 @@ def derive(model: type[Model], subject: Subject) -> None:
 
 
 def title_of(kind: str, *, of_office: bool = False) -> str:
-    """What a to-do asks for, in words; the name itself for a kind of an earlier version."""
+    """Return the title of this kind of to-do. For a kind that no longer exists, return its stored name."""
     if kind not in KINDS:
         return kind
     return str((of_office and KINDS[kind].to_record) or KINDS[kind].title)
@@ -126,7 +131,7 @@ def has_todos(model: type[Model]) -> bool:
 
 
 def with_reminders() -> QuerySet[Todo]:
-    """The to-dos that have a deadline to remind people of."""
+    """Return the to-dos that have a deadline and whose subject has reminders."""
     names = [name for name, subject in TODO_SUBJECTS.items() if subject.reminders]
     return Todo.objects.filter(subject_type__in=names, due_on__isnull=False)
 
@@ -137,7 +142,7 @@ def reminders_of(subject_type: str, period: str) -> Reminders | None:
 
 
 def labels_of(todos: Sequence[Todo]) -> list[tuple[str, str]]:
-    """The code and name of each to-do's subject, in one query however many models there are."""
+    """Return the code and name of each to-do's subject, in one query however many models there are."""
     ids = defaultdict(list)
     for todo in todos:
         ids[todo.subject_type].append(todo.subject_id)
@@ -148,25 +153,25 @@ def labels_of(todos: Sequence[Todo]) -> list[tuple[str, str]]:
     return [labels[todo.subject_type, todo.subject_id] for todo in todos]
 
 
-@cache  # the query, never its answer: it is slow to build
+@cache  # caches the queryset, which is slow to build, and never its results
 def _label_query(name: str) -> QuerySet[Any, tuple[str, int, Any]]:
     subject = TODO_SUBJECTS[name]
     return subject.rows().order_by().values_list(Value(name), "pk", JSONArray(*subject.shown))
 
 
 def wanted(model: type[Model], ids: Iterable[int]) -> list[Todo]:
-    """The to-dos that these subjects should have now; not saved."""
+    """Return the unsaved to-dos that these subjects should have now."""
     subject = TODO_SUBJECTS[model._meta.label_lower]  # noqa: SLF001 - Django documents it
     return list(subject.rule(list(subject.read(subject.rows()).filter(pk__in=list(ids)))))
 
 
 def refresh(model: type[Model], ids: Iterable[int]) -> bool:
-    """Compute the to-dos of these subjects again, in the caller's transaction; return whether anything changed.
+    """Recompute the to-dos of these subjects in the caller's transaction, and return whether anything changed.
 
-    The subjects are locked before anything is read: of two actions on one subject the later one sees both.
+    The subjects are locked before they are read, so the later of two concurrent actions sees the changes of both.
     """
     name, subject_ids = model._meta.label_lower, list(ids)  # noqa: SLF001 - Django documents it
-    # a query of its own: after waiting for a lock, rows joined to the locked one would be those of before
+    # Lock in a separate query: a query that waits for a lock returns stale data for the rows that it joins.
     if TODO_SUBJECTS[name].lock and connection.features.has_select_for_update:
         rows = model._base_manager.select_for_update(no_key=True).filter(pk__in=subject_ids)  # noqa: SLF001
         list(rows.order_by("pk").values_list("pk"))
@@ -175,7 +180,7 @@ def refresh(model: type[Model], ids: Iterable[int]) -> bool:
 
 
 def store(asked: Iterable[Todo], stored: Iterable[Todo]) -> bool:
-    """Put the `asked` to-dos in the place of the `stored` ones; return whether anything changed."""
+    """Create, update and delete rows so that `stored` matches `asked`. Return whether anything changed."""
     new, old = {todo.key: todo for todo in asked}, {todo.key: todo for todo in stored}
     changed = []
     for key in new.keys() & old.keys():
@@ -193,12 +198,12 @@ def store(asked: Iterable[Todo], stored: Iterable[Todo]) -> bool:
 
 
 def todos_in(period: str) -> QuerySet[Todo]:
-    """What is still to be done in a year, a month or whatever else a period names."""
+    """Return the open to-dos of a period, such as "plan:12"."""
     return Todo.objects.filter(period=period)
 
 
 def owed() -> QuerySet[Todo]:
-    """Return the to-dos that become late after their day, by the rule of `Todo.is_late_on`."""
+    """Return the to-dos that can become overdue: they have a due date and do not expire. See `Todo.is_late_on`."""
     return Todo.objects.filter(due_on__isnull=False, expires_on=None)
 
 
@@ -208,5 +213,5 @@ def late() -> QuerySet[Todo]:
 
 
 def expired() -> QuerySet[Todo]:
-    """To-dos whose last day has passed: their subjects need a refresh."""
+    """Return the to-dos that have expired. Their subjects need a refresh."""
     return Todo.objects.filter(expires_on__lt=timezone.localdate())

@@ -75,16 +75,17 @@ class Condition:
 class Transition(Generic[M]):
     """The rules for one action on one model.
 
-    name      the name in the audit log: "<stage>.<action>"
-    rows      returns the base queryset
-    who       who may do it; `never` excludes people even if `who` matches
-    within    the allowed source states (empty: any); other states raise `not_now`
-    to        the target state; None leaves it unchanged, and so it is for the states in `keeps`
-    needs     further preconditions
-    hooked    preconditions that higher apps add, about rows that this app cannot import
-    locks     related rows to lock as well, from the plan down; other actions that lock them will wait
-    recorded  who may enter it for its owner, or later with its real day (`recording.py`); None: nobody
-    back      how a mistake is put right (`way_back.py`); a test requires it of every transition of the product
+    - `name` is the action's name in the audit log: "<stage>.<action>".
+    - `rows` returns the base queryset.
+    - `who` selects the rows on which a membership may act. `never` excludes rows even if `who` selects them.
+    - `within` lists the allowed source states; empty means any. Other states raise `not_now`.
+    - `to` is the target state. The state stays unchanged if `to` is None or the current state is in `keeps`.
+    - `needs` lists further preconditions.
+    - `hooked` holds preconditions that higher apps add, about models that this app cannot import.
+    - `locks` names related rows to lock as well, starting with the plan. Other actions that lock them will wait.
+    - `recorded` says who may enter the action on somebody's behalf or for an earlier day (see `recording.py`). With
+        None, nobody may.
+    - `back` says how a mistake is undone (see `undoing/way_back.py`). A test requires it of every transition.
     """
 
     name: str
@@ -111,14 +112,14 @@ class Transition(Generic[M]):
             way_back.UNCHANGING.add(self.name)
 
     def people(self, by: Membership) -> list[Condition]:
-        """The permission checks, regardless of state."""
+        """Return the permission conditions, which do not depend on the row's state."""
         return [
             Condition(~self.never(by), NotYourself),
             Condition(self._open_rows(by), NotRecordable if recording.entry_of(by) else NotAllowed),
         ]
 
     def _open_rows(self, by: Membership) -> Q:
-        """The rows for which `by` has permission: as a recorder if the membership carries an entry."""
+        """Return a Q for the rows that `by` may act on. If `by` carries an entry, the recorder's permission applies."""
         entry = recording.entry_of(by)
         if by.ended_at is not None:
             return NOBODY
@@ -133,7 +134,7 @@ class Transition(Generic[M]):
         return [*self.needs, *self.hooked.values()] if self.hooked else list(self.needs)
 
     def conditions(self, by: Membership) -> list[Condition]:
-        """All conditions in the order they are checked: permission, `needs`, state."""
+        """Return all conditions in the order in which they are checked: permission, preconditions, state."""
         return [
             *self.people(by),
             *self.preconditions(),
@@ -141,11 +142,11 @@ class Transition(Generic[M]):
         ]
 
     def open_to(self, by: Membership) -> QuerySet[M]:
-        """The rows to which `by` may do this now."""
+        """Return the rows to which `by` may do this now."""
         return self.rows().filter(*_holds(self.conditions(by)))
 
     def flag(self, by: Membership) -> ExpressionWrapper[Q]:
-        """An expression for `annotate`: whether `by` may do this now. Saves a query per row."""
+        """Return an expression for `annotate` that says whether `by` may do this now. It saves a query per row."""
         return _all_of(_holds(self.conditions(by)))
 
     def check(self, by: Membership, row: M) -> None:
@@ -155,15 +156,15 @@ class Transition(Generic[M]):
             self._refuse(by, row, conditions)
 
     def may(self, by: Membership, row: M) -> bool:
-        """Whether `by` has permission, in any state."""
+        """Return whether `by` has permission for this row, whatever its state."""
         return self.meets(row, self.people(by))
 
     def meets(self, row: M, conditions: Sequence[Condition]) -> bool:
-        """Whether the row, as it is in the database now, meets all of them."""
+        """Return whether the row, as it is in the database now, meets all the conditions."""
         return self.rows().filter(*_holds(conditions), pk=row.pk).exists()
 
     def role_may(self, by: Membership) -> bool:
-        """Whether this membership could have permission for any row at all."""
+        """Return whether this membership could have permission for any row at all."""
         return self._open_rows(by) != NOBODY
 
     def permit_role(self, by: Membership) -> None:
@@ -176,11 +177,11 @@ class Transition(Generic[M]):
         self._refuse(by, row, self.people(by))
 
     def row_of(self, subject: Model) -> M:
-        """The row to check and lock; by default the subject itself."""
+        """Return the row to check and lock. By default this is the subject itself."""
         return cast("M", subject)
 
     def moves(self, row: M) -> bool:
-        """Return whether the action leaves this row in the state `to`."""
+        """Return whether the action sets this row's state to `to`."""
         return self.to is not None and cast("Any", row).state not in self.keeps
 
     def lock(self, by: Membership, subject: Model) -> tuple[M, Model]:
@@ -203,7 +204,7 @@ class Transition(Generic[M]):
         return self.rows().get(pk=pk)
 
     def _lock_rows(self, pk: Any) -> None:
-        """PostgreSQL locks in the order listed; using the same order everywhere prevents deadlocks."""
+        """Lock the row and its `locks`. PostgreSQL locks in the order listed, and a fixed order prevents deadlocks."""
         same = self.rows().order_by().select_related(None).prefetch_related(None)
         same = same.select_related(*self.locks) if self.locks else same
         same = same.only("pk", *(f"{other}__id" for other in self.locks))
@@ -217,7 +218,7 @@ class Transition(Generic[M]):
 
 
 def allowed(by: Membership, transition: Transition[M], subject: Model) -> bool:
-    """Whether `by` may do this to the row now. Use it to show a button."""
+    """Return whether `by` may do this to the row now. Use it to decide whether to show a button."""
     row = transition.row_of(subject)
     if transition.within and cast("Any", row).state not in transition.within:
         return False  # saves a query for most buttons on a page
@@ -225,7 +226,7 @@ def allowed(by: Membership, transition: Transition[M], subject: Model) -> bool:
 
 
 def may_record(by: Membership, transition: Transition[M], subject: Model, *, in_any_state: bool = False) -> bool:
-    """Whether `by` may record this for its owner now. Use it to show a button."""
+    """Return whether `by` may record this on somebody's behalf now. Use it to decide whether to show a button."""
     recorder = recording.recording(by, on=timezone.localdate())
     if not transition.role_may(recorder):
         return False
@@ -235,7 +236,7 @@ def may_record(by: Membership, transition: Transition[M], subject: Model, *, in_
 
 
 def allowed_among(by: Membership, transitions: Collection[Transition[M]], row: M) -> list[Transition[M]]:
-    """The transitions `by` may apply to the row now, in one query. For pages with many buttons."""
+    """Return the transitions that `by` may apply to the row now, in one query. Use it on pages with many buttons."""
     state = getattr(row, "state", None)
     fitting = [one for one in transitions if one.role_may(by) and (not one.within or state in one.within)]
     if not fitting:
@@ -244,12 +245,12 @@ def allowed_among(by: Membership, transitions: Collection[Transition[M]], row: M
 
 
 def who_may(accounts: Sequence[Membership], transition: Transition[M], row: M) -> list[Membership]:
-    """The accounts with permission for this row, in any state. One query."""
+    """Return the memberships that have permission for this row, whatever its state, in one query."""
     return _open(accounts, transition, row, [transition.people(by) for by in accounts])
 
 
 def _open(choices: Sequence[T], of: Transition[M], row: M, conditions: Sequence[Sequence[Condition]]) -> list[T]:
-    """The choices whose conditions are all true of the row. One that they share is asked once."""
+    """Return the choices whose conditions all hold for the row. A condition that several share is evaluated once."""
     asked = list(dict.fromkeys(one.holds for needed in conditions for one in needed))
     rows = of.rows().filter(pk=row.pk).order_by().values_list(*(_all_of([holds]) for holds in asked))
     met = {holds for flags in (rows[:1] if choices else ()) for holds, flag in zip(asked, flags, strict=True) if flag}
@@ -301,7 +302,7 @@ def action(transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Call
                     row.save(update_fields=["state"])
                 if records:
                     recording.finish(by, about)
-                # a recording is logged even where the owner's own step is not
+                # A recorded action is always logged, even if the same action done in person is not.
                 if facts is not None or (records and recording.recording_of(by)):
                     transition.log(by, about or changed, facts or {})
             return result

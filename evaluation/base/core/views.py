@@ -34,25 +34,28 @@ FIRST_YEAR = 2000
 
 
 def year_asked(request: HttpRequest) -> int:
-    """`?year=` if valid (2000 to next year), else this year."""
+    """Return the year in `?year=` if it is between 2000 and next year; otherwise return this year."""
     this_year, typed = timezone.localdate().year, request.GET.get("year", "")
     return int(typed) if typed.isdecimal() and FIRST_YEAR <= int(typed) <= this_year + 1 else this_year
 
 
 def year_so_far(request: HttpRequest) -> dict[str, int]:
-    """For a page of figures: `year` as asked, but not a coming one, and `other_year` for `ui/other_year.html`."""
+    """Return the template context for a statistics page: `year`, and `other_year` for `ui/other_year.html`.
+
+    `year` is the requested year, but never a future one.
+    """
     this_year = timezone.localdate().year
     year = min(year_asked(request), this_year)
     return {"year": year, "other_year": this_year - 1 if year == this_year else this_year}
 
 
 def only_who_may(transition: Transition[Any]) -> Callable[[View[P, R]], View[P, R]]:
-    """Answer 404 unless the current role may do this in its own congress."""
+    """Return a view decorator that answers 404 unless the user's role could ever perform this transition."""
     return _only_if(transition.role_may)
 
 
 def only_for(*roles: str) -> Callable[[View[P, R]], View[P, R]]:
-    """Answer 404 unless the current role is one of `roles`: for pages that only show."""
+    """Return a view decorator that answers 404 unless the user has one of these roles. Use it for read-only pages."""
     return _only_if(lambda by: by.role in roles)
 
 
@@ -70,7 +73,7 @@ def _only_if(admits: Callable[[Membership], bool]) -> Callable[[View[P, R]], Vie
 
 
 def actor(request: MemberRequest, transition: Transition[M], row: M) -> Membership:
-    """For checks before a form is read: the user, as a recorder if that is the only way in which they may do it."""
+    """Return the membership to check permission with: the user's own, or as a recorder if the user may only record."""
     by = request.membership
     if transition.recorded and not transition.may(by, row) and may_record(by, transition, row, in_any_state=True):
         return recording(by, on=timezone.localdate())
@@ -95,10 +98,11 @@ def answer(
     then: HttpResponse | Callable[[Any], HttpResponse],
     edits: bool = True,
 ) -> HttpResponse:
-    """`answer_form` for an action, which also gets `by`: `do` is like `partial(actions.return_report, report=…)`.
+    """Show the form, or run the action `do` with the form's cleaned data and `by`. This wraps `answer_form`.
 
-    If the form has the fields of `offer_recording`, the action is recorded for its owner.
-    Say `edits=False` if its initial values are only proposed, such as the next free number.
+    `do` is typically like `partial(actions.return_report, report=…)`. If the form has the fields of `offer_recording`,
+    the action is recorded on its owner's behalf. Pass `edits=False` if the initial values are only suggestions, such as
+    the next free number.
     """
 
     def action(**cleaned: Any) -> object:
@@ -111,9 +115,9 @@ def answer(
 
 
 def do_each(request: MemberRequest, do: Callable[[M], object], rows: QuerySet[M], *, chosen: int) -> int:
-    """Run an action on each row and return how often it succeeded. Warnings say what was left out.
+    """Run an action on each row and return how many succeeded. Add a warning message for what was skipped.
 
-    `chosen` is how many rows the user picked; `rows` are those of them that still wait for the action.
+    `chosen` is the number of rows that the user selected. `rows` are those of them that still need the action.
     """
     done = 0
     for row in rows:

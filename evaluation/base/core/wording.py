@@ -1,4 +1,4 @@
-"""Messages are stored in English with their facts and shown in the reader's language."""
+"""Formats messages. They are stored in English with their parameters (“facts”) and shown in the reader's language."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -30,7 +30,7 @@ def format_message(text: str, facts: Mapping[str, Any]) -> str:
 
 
 def stored_day(day: date) -> str:
-    """For text that is stored and later read by others: in the office's language, whichever its writer uses."""
+    """Format a date in the site's default language, for text that is stored and later read by other users."""
     with override(settings.LANGUAGE_CODE):
         return date_format(day, "DATE_FORMAT")
 

@@ -1,4 +1,4 @@
-"""Entries that are possible but unlikely: the form comes back once, and saves when the user has confirmed them."""
+"""Asks the user to confirm entries that are possible but unlikely, before the form is saved."""
 
 from collections.abc import Iterable
 from hashlib import sha256
@@ -10,14 +10,15 @@ FIELD = "confirmed"
 
 
 def tick_for(doubt: str) -> str:
-    """What the box beside this sentence sends."""
+    """Return the value of the checkbox that confirms this warning."""
     return sha256(doubt.encode()).hexdigest()[:12]
 
 
 def question(form: forms.BaseForm, doubts: Iterable[str]) -> None:
-    """Call it last in `clean`. Each sentence gets a box to tick; a tick holds only for that very sentence.
+    """Add a checkbox for each warning in `doubts`, and keep the form invalid until all are ticked.
 
-    `{{ form }}` shows the boxes. A template that lists its fields needs `{% form_row form.confirmed %}`.
+    Call this last in `clean`. If a warning's text changes, it must be ticked again. `{{ form }}` shows the checkboxes;
+    a template that lists its fields needs `{% form_row form.confirmed %}`.
     """
     choices = {tick_for(doubt): doubt for doubt in doubts}
     if not choices:

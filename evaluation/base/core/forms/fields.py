@@ -25,7 +25,7 @@ class FilesField(UploadField):
 
 
 class TicksField(forms.Field):
-    """The keys that are ticked in boxes which a template writes. The view looks them up, and so checks them."""
+    """The values of checkboxes that the template renders itself. The view must look them up to validate them."""
 
     widget = forms.CheckboxSelectMultiple
 

@@ -54,11 +54,11 @@ class SmallPhoto(ContentFile):  # type: ignore[type-arg]
 
 
 class CheckedFile(ContentFile):  # type: ignore[type-arg]
-    """A file that is known not to say where it was taken."""
+    """A file that is known to contain no GPS position."""
 
 
 class PhotoField(UploadField):
-    """One photo. It is resized here, because an action would keep the database waiting meanwhile."""
+    """An upload of one photo. The field resizes it, so that the action's transaction does not wait for that."""
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**({"largest": LARGEST_FILE} | options))
@@ -95,7 +95,7 @@ def refusal_of(error: UnreadablePhotograph, name: str | None) -> NoPhotograph:
 
 
 def small_photo(photo: File[bytes]) -> SmallPhoto:
-    """Raises NoPhotograph."""
+    """Return the photo as a small JPEG without metadata. Raise NoPhotograph if it cannot be read."""
     if isinstance(photo, SmallPhoto):
         return photo
     try:
@@ -108,7 +108,7 @@ def small_photo(photo: File[bytes]) -> SmallPhoto:
 
 
 def cleaned_photo(photo: File[bytes]) -> SmallPhoto:
-    """Raises ValidationError."""
+    """Resize the photo as `small_photo` does, but raise ValidationError if it cannot be read."""
     try:
         return small_photo(photo)
     except NoPhotograph as refusal:
@@ -122,7 +122,7 @@ def shrunk(photos: Iterable[File[bytes]]) -> Iterator[tuple[ContentFile[bytes], 
 
 
 def without_position(file: File[bytes]) -> File[bytes]:
-    """Any file as it is, but a picture without the place where it was taken. Raises NoPhotograph."""
+    """Return the file with any GPS position removed. Raise NoPhotograph for a picture that cannot be read."""
     if isinstance(file, CheckedFile):
         return file
     data, name = b"".join(file.chunks()), file.name or ""

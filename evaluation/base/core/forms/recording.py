@@ -1,4 +1,4 @@
-"""The fields with which the office records for somebody, added to an action's ordinary form."""
+"""Adds fields to an action's form, so that the office can record the action on somebody's behalf (代录)."""
 
 from __future__ import annotations
 
@@ -28,15 +28,16 @@ FIELDS = DAY, OWNER, SCANS, NOTE = "recorded_on", "recorded_for", "recorded_scan
 def offer_recording(
     form: F, request: MemberRequest, transition: Transition[M], row: M, *, day: str = "", scans: bool = True
 ) -> F:
-    """Add day, scans and note to the form if this user may record the transition. `answer` passes them on.
+    """Add fields for the day, scans and a note to the form, if this user may record the transition.
 
-    `day` labels the day: “Submitted on”. The `<form>` needs `enctype="multipart/form-data"`.
+    `views.answer` passes their values to the action. `day` is the label of the day field, such as “Submitted on”. The
+    `<form>` needs `enctype="multipart/form-data"`.
     """
     by = request.membership
     if transition.recorded is None or not may_record(by, transition, row, in_any_state=form.is_bound):
         return form
     owners = transition.recorded.owners_for(row, by)
-    # whoever may act in their own right may leave the day out
+    # The day is optional for a user who may also perform the action in person.
     add_recording_fields(form, owners, day=day, scans=scans, required=not transition.may(by, row))
     form.files = request.FILES
     return form
@@ -45,7 +46,7 @@ def offer_recording(
 def add_recording_fields(
     form: forms.BaseForm, owners: Sequence[Owner] = (), *, day: str = "", scans: bool = True, required: bool = True
 ) -> None:
-    """The fields alone, for a form that is about many rows."""
+    """Add the recording fields without a permission check. Use this for a form that covers many rows."""
     today = timezone.localdate()
     if len(owners) > 1:
         choices = [(str(place), owner.name or _("The office itself")) for place, owner in enumerate(owners)]
@@ -57,7 +58,8 @@ def add_recording_fields(
             coerce=lambda place: owners[int(place)],
             required=required,
         )
-        # they are chosen by their place; in a form of its own, so that the other fields are still merged
+        # Owners are chosen by index, so a stale page must be refused if the list has changed. The check is on a
+        # separate form, so that changes to the other fields are still merged.
         vars(form)["_owners"] = decides_on(forms.Form(prefix=form.prefix), form.fields[OWNER].label, *owners, key=OWNER)
     limits = {"min": FIRST_DAY.isoformat(), "max": today.isoformat()}
     form.fields[DAY] = DayField(
@@ -77,12 +79,12 @@ def add_recording_fields(
 
 
 def recording_data(form: forms.BaseForm) -> dict[str, Any]:
-    """The cleaned fields of the recording, for a form whose `clean` returns a dictionary of its own."""
+    """Return the cleaned values of the recording fields, for a form whose `clean` builds a new dictionary."""
     return {name: form.cleaned_data[name] for name in FIELDS if name in form.cleaned_data}
 
 
 def take_recording(by: Membership, cleaned: dict[str, Any]) -> Membership:
-    """Take the fields of a recording out of a form's cleaned data. Return who acts."""
+    """Remove the recording fields from a form's cleaned data, and return the membership to run the action with."""
     day, owner, scans, note = (cleaned.pop(name, None) for name in FIELDS)
     if not (day or owner or scans or note):
         return by

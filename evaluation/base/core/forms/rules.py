@@ -1,4 +1,4 @@
-"""The form for an office's own rules: each is declared by its name and label, and starts with its value in force."""
+"""The base form for an office's rules. Each field is declared by name and label, and shows the current value."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -9,7 +9,7 @@ from documents.forms.fields import NumberField
 
 
 class DeclaredRulesForm(forms.Form):
-    """`rules` has an attribute for each rule."""
+    """A form with a field for each rule. The initial values are the attributes of `rules`."""
 
     def __init__(self, *args: Any, rules: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -22,7 +22,7 @@ class DeclaredRulesForm(forms.Form):
             )
 
     def add_switches(self, words: Mapping[str, tuple[Any, Any]]) -> None:
-        """`words`: rule → its label and its explanation."""
+        """Add a checkbox for each rule. `words` maps the rule's name to its label and help text."""
         for name, (label, explanation) in words.items():
             self.fields[name] = forms.BooleanField(
                 label=label, help_text=explanation, required=False, initial=getattr(self.rules, name)

@@ -1,4 +1,4 @@
-"""Scans of papers: photos, PDF and Word files, known by their content and never by their name."""
+"""Reads uploaded scans: photos, PDF and Word files. The file type is detected from the content."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 MOST_SCANS = 30
 MEGABYTES = LARGEST_FILE // 2**20
-# kept as they are, and only ever sent as downloads
+# These file types are stored unchanged, and are only served as downloads.
 DOCUMENTS = {"PDF": (".pdf",), "ZIP": (".docx", ".wps", ".ofd"), "OLE": (".doc", ".wps")}
 
 
@@ -35,7 +35,7 @@ def is_picture_or_pdf(data: bytes) -> bool:
 
 
 def is_document(name: str, data: bytes) -> bool:
-    """Whether it is a PDF or Word file, which is kept as it is."""
+    """Return whether the file is a PDF or an office document, which is stored unchanged."""
     return bool(_ending_of(name, data))
 
 
@@ -46,7 +46,10 @@ def _ending_of(name: str, data: bytes) -> str:
 
 
 def read_scan(file: File[bytes]) -> ScannedFile:
-    """A photo becomes a small JPEG without what the camera wrote into it. Raises ValidationError."""
+    """Return the upload ready to store: a document unchanged, or a photo as a small JPEG without metadata.
+
+    Raise ValidationError if the file is too large or cannot be read.
+    """
     path = PurePath(file.name or "")
     if file.size > LARGEST_FILE:
         words = _("“%(name)s” is larger than %(limit)s MB. Scan it at a lower resolution or in parts.")

@@ -1,7 +1,7 @@
-"""Marks the passages of a text that may tell who a person is. Pure.
+"""Finds the passages of a text that may identify a person. It does not use the database.
 
-A mark is a guess, and some names get none. Where somebody reads the text, a mark only highlights.
-Where the text leaves unread, marked passages are masked.
+A mark is a guess, and some names are missed. If a person reviews the text, marked passages are only highlighted. If the
+text is passed on without review, they are masked.
 """
 
 import re
@@ -17,7 +17,7 @@ _REST_OF_CLAUSE = r"[^，。；！？,;!?\n]+"
 _I_AM = re.compile(rf"(?:[我俺]|本人)就?[是叫姓]{_REST_OF_CLAUSE}")
 _I_LIVE = re.compile(rf"(?:(?:[我俺]们?家?|本人|家)就?住(?!院)|[我俺]们?家就?在){_REST_OF_CLAUSE}")
 _BUILDING = "[0-9一二三四五六七八九十]{1,5}(?:号楼|号院|栋|幢|单元)"
-# It names one household, as 3栋502 and 建设路18号 do. A whole building is nobody's address.
+# This matches the address of one household, such as 3栋502 or 建设路18号, but not that of a whole building.
 _DOOR = re.compile(
     rf"(?:{_BUILDING}){{1,3}}-?(?:\d{{1,2}}-)?\d{{3,4}}(?![\d年元米户人个名])[室号房]?"
     r"|\d{3,4}室"
@@ -28,7 +28,7 @@ _ILLNESS = re.compile(
     r"(?:尿毒|抑郁|自闭|孤独|精神分裂)症?|(?:白血|糖尿|心脏|精神|艾滋|尘肺)病|乙肝|肺?结核|癫痫|痴呆|中风|脑[梗瘫]|"
     r"[偏截]瘫|瘫痪在床|失明|聋哑|[一二三四]级残疾"
 )
-# It may be a telephone, a bank card or a licence plate, but may as well be a sum or a file number.
+# Such a number may be a telephone, a bank card or a licence plate, but also an amount or a file number.
 _OTHER_NUMBER = re.compile(r"(?<![\d.])\d{7,}(?![\d.元万亿米吨亩人平])|[\u4e00-\u9fff][A-Z][·\s]?[A-Z0-9]{5,6}")
 _RULES: dict[Kind, tuple[re.Pattern[str], ...]] = {
     "number": (*NUMBERS, _OTHER_NUMBER),
@@ -36,11 +36,11 @@ _RULES: dict[Kind, tuple[re.Pattern[str], ...]] = {
     "address": (_I_LIVE, _DOOR),
     "health": (_ILLNESS,),
 }
-_PERSON = "nr"  # how each of the tagger's tags for the name of a person begins
+_PERSON = "nr"  # the prefix of jieba's part-of-speech tags for personal names
 
 
 class Mark(NamedTuple):
-    """A passage that may tell who a person is."""
+    """A passage that may identify a person."""
 
     start: int
     end: int
@@ -48,10 +48,10 @@ class Mark(NamedTuple):
 
 
 def marks_in(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) -> list[Mark]:
-    """Return the marks of the text, in their order. They may overlap.
+    """Return the marks of the text, sorted by position. They may overlap.
 
-    names  people on the office's lists, who are marked wherever they stand
-    spare  names that give nothing away, such as that of the deputy whom the text is about
+    `names` are people on the office's lists, who are marked wherever they occur. `spare` are names that need no mark,
+    such as that of the deputy whom the text is about.
     """
     people = [*_tagged_names(text, spare), *places_of(text, (name for name in names if name not in spare))]
     marks = {Mark(*span, "name") for span in people}
@@ -60,15 +60,16 @@ def marks_in(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) 
 
 
 def _tagged_names(text: str, spare: Collection[str]) -> Iterator[Span]:
-    """Yield the words that the tagger takes for names, unless they are a spared name or a part of one.
+    """Yield the spans that jieba tags as personal names, except for names in `spare` and parts of them.
 
-    A surname that stands alone takes the next word along: many given names are ordinary words too.
+    A span of one character is taken for a surname and extended by the next word, because many given names are also
+    ordinary words.
     """
     import rjieba  # noqa: PLC0415 - its dictionary takes 40 MB, and most processes never need it
 
     rest = text
     for name in filter(None, spare):
-        rest = rest.replace(name, " " * len(name))  # or the tagger joins it to the next word
+        rest = rest.replace(name, " " * len(name))  # otherwise jieba joins the name to the next word
     start = 0
     for (word, tag), (following, _tag) in pairwise([*rjieba.tag(rest), ("", "")]):
         if tag.startswith(_PERSON) and not any(word in name for name in spare):
@@ -84,5 +85,5 @@ def without_marks(text: str, marks: Iterable[Mark]) -> str:
 
 
 def without_details(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) -> str:
-    """Replace all that `marks_in` marks with ×××."""
+    """Replace every passage that `marks_in` finds with ×××."""
     return without_marks(text, marks_in(text, names, spare))

@@ -1,6 +1,7 @@
-"""Finds and masks the numbers by which a person can be reached or known, and passages that repeat a voter. Pure.
+"""Finds and masks contact details and identity numbers, and finds passages that quote a voter.
 
-Such numbers are certain enough to be masked always. `marks` finds what is only likely.
+These numbers are recognised reliably, so they are always masked. The module `marks` finds less certain details. Neither
+module uses the database.
 """
 
 import re
@@ -26,7 +27,7 @@ ACCOUNTS = (
 _NUMERAL = "[〇零○一幺二三四五六七八九壹贰叁肆伍陆柒捌玖]"
 _DIGIT = rf"(?:[\s-]?(?:\d|{_NUMERAL}))"
 _SPELLED = rf"(?<!\d)(?=[\d\s-]{{0,10}}{_NUMERAL})"
-# Numerals also begin and end words (张三, 一直), so only the length says where such a number ends.
+# Chinese numerals also occur in words (张三, 一直), so only its length shows where a spelled-out number ends.
 SPELLED_NUMBERS = (
     re.compile(rf"(?={_NUMERAL}){_DIGIT}{{17}}(?:{_DIGIT}|[Xx])"),
     re.compile(rf"{_SPELLED}[1一幺壹][3-9三四五六七八九叁肆伍陆柒捌玖]{_DIGIT}{{9}}"),
@@ -37,11 +38,11 @@ NUMBERS = (IDENTITY, MOBILE, LANDLINE, LOCAL_NUMBER, EMAIL, *ACCOUNTS, *SPELLED_
 
 _CLAUSE = re.compile(r"[^\s，。；！？,;!?]{4,}")
 _PASSAGE = re.compile(r"[^\s，。；！？,;!?×]{3,}")
-_LONG_ECHO = 6  # characters in a row that two texts hardly share by chance
+_LONG_ECHO = 6  # two texts rarely share this many consecutive characters by chance
 
 
 def spans_of(text: str, patterns: Iterable[re.Pattern[str]]) -> Iterator[Span]:
-    """Where the patterns match, or their group `it`. Full-width digits count as digits."""
+    """Yield the span of each match, or of its group `it` if the pattern has one. Full-width digits match as digits."""
     narrow = text.translate(_NARROW)
     for pattern in patterns:
         yield from (match.span(pattern.groupindex.get("it", 0)) for match in pattern.finditer(narrow))
@@ -53,8 +54,8 @@ def places_of(text: str, passages: Iterable[str]) -> Iterator[Span]:
 
 
 def echoed(text: str, source: str) -> list[str]:
-    """The passages of `text` that repeat a clause or a long run of `source`, however either is punctuated."""
-    text, source = masked(text), masked(source)  # parts of a telephone number are nobody's words
+    """Return the passages of `text` that repeat a clause or a long run of `source`. Punctuation is ignored."""
+    text, source = masked(text), masked(source)  # a shared telephone number is not a quotation
     places = [place for place, sign in enumerate(text) if sign.isalnum()]
     letters, said = "".join(text[place] for place in places), "".join(filter(str.isalnum, source))
     clauses = {
@@ -68,7 +69,7 @@ def echoed(text: str, source: str) -> list[str]:
 
 
 def without_numbers_of(text: str, phone: str, *words: str) -> str:
-    """Mask one person's numbers, however they are spaced: their `phone`, and those in their own `words`."""
+    """Mask one person's numbers in `text`, however they are spaced: their `phone`, and any number in their `words`."""
     own = re.findall(r"\d(?:[\s-]?\d){6,10}", phone.translate(_NARROW))
     own += [said[start:end] for said in (phone, *words) for start, end in spans_of(said, NUMBERS)]
     bare = {re.sub(r"^\+?86(?=\d{11}$)", "", re.sub(r"[\s()-]", "", number.translate(_NARROW))) for number in own}
@@ -77,14 +78,14 @@ def without_numbers_of(text: str, phone: str, *words: str) -> str:
 
 
 def pieces(text: str, spans: Iterable[Span]) -> Iterator[tuple[str, bool]]:
-    """Cut the text into runs, each with whether it lies inside a span. Spans may overlap."""
+    """Split the text into runs, and yield each run with whether it lies inside a span. Spans may overlap."""
     inside = {place for start, end in spans for place in range(start, end)}
     for is_inside, run in groupby(enumerate(text), lambda pair: pair[0] in inside):
         yield "".join(sign for _place, sign in run), is_inside
 
 
 def masked(text: str, passages: Iterable[str] = ()) -> str:
-    """Replace the numbers of people, and these passages, with ×××."""
+    """Replace contact details, identity numbers and the given passages with ×××."""
     spans = [*spans_of(text, NUMBERS), *places_of(text, passages)]
     return "".join(MASK if is_inside else run for run, is_inside in pieces(text, spans)) if spans else text
 

@@ -45,7 +45,7 @@ POSTGRESQL = (
     """CREATE OR REPLACE FUNCTION search_words(pairs text) RETURNS tsvector LANGUAGE plpgsql IMMUTABLE COST 1000
     AS $$ BEGIN RETURN array_to_tsvector(string_to_array(pairs, ' ')); END $$""",
     "CREATE INDEX IF NOT EXISTS {table}_words ON {table} USING gin (search_words(pairs))",
-    "DROP INDEX IF EXISTS {table}_index",  # its predecessor
+    "DROP INDEX IF EXISTS {table}_index",  # an index of earlier releases
 )
 
 
@@ -62,7 +62,7 @@ class SearchText(models.Model):
 
 
 def pairs_of(*texts: str) -> str:
-    """The distinct bigrams of the texts; Latin words and numbers are kept whole."""
+    """Return the distinct bigrams of the texts, separated by spaces. Latin words and numbers are kept whole."""
     found: set[str] = set()
     for run in RUN.findall(unicodedata.normalize("NFKC", "\n".join(texts)).casefold()):
         found |= {run} if not re.match(f"[{HAN}]", run) else {run[-1], *map("".join, pairwise(run))}
@@ -81,11 +81,11 @@ class TextSearch:
     within: Sequence[str] = ()
 
     def matches(self) -> Q:
-        """A Q for the newest `LATEST` matches."""
+        """Return a Q that selects the newest `LATEST` matches."""
         return self._filter(f"LIMIT {LATEST}")
 
     def is_cut(self) -> bool:
-        """Whether `matches` leaves older ones out."""
+        """Return whether there are more than `LATEST` matches, so that `matches` omits some."""
         return self.model._default_manager.filter(self._filter(f"LIMIT 1 OFFSET {LATEST}")).exists()  # noqa: SLF001 - Django documents it
 
     def _filter(self, limit: str) -> Q:
@@ -99,7 +99,7 @@ class TextSearch:
         if connection.vendor == "postgresql":
             asked = " & ".join(f"'{word.removesuffix('*')}'{':*' * word.endswith('*')}" for word in words)
             asked += f" & ({' | '.join(self.within)})" if self.within else ""
-            # not a parameter: a prepared statement would use one plan for rare and common words alike
+            # The query is inlined: a prepared statement would use the same plan for rare and common words.
             condition = connection.ops.compose_sql("search_words(pairs) @@ %s::tsquery", [asked])
             sql, values = select(key, table, condition, limit), []
         else:
@@ -110,7 +110,7 @@ class TextSearch:
 
 
 def _asked(run: str) -> list[str]:
-    """`*` marks a prefix search."""
+    """Return the index terms to search for: the run's bigrams, or else the run followed by `*` for a prefix search."""
     pairs = ["".join(pair) for pair in pairwise(run)] if re.match(f"[{HAN}]", run) else []
     return pairs or [f"{run}*"]
 

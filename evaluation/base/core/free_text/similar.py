@@ -1,7 +1,7 @@
-"""Which texts look alike. Pure: suggests, never merges.
+"""Measures how similar texts are. It only gives scores; it merges nothing and does not use the database.
 
-Chinese has no spaces, so a text is compared by its pairs of neighbouring characters (Dice coefficient):
-「路灯坏了没人修」 and 「村口路灯坏了一直没人修」 share most of theirs.
+Chinese has no spaces, so texts are compared by their bigrams, the pairs of adjacent characters
+(Dice coefficient). For example, 「路灯坏了没人修」 and 「村口路灯坏了一直没人修」 share most of their bigrams.
 """
 
 from collections import Counter, defaultdict
@@ -20,7 +20,7 @@ def _pairs(text: str) -> frozenset[tuple[str, str]]:
 
 
 def likeness(one: str, other: str) -> float:
-    """0 (nothing in common) to 1 (the same pairs of characters)."""
+    """Return the similarity of two texts, from 0 (no bigram in common) to 1 (the same bigrams)."""
     a, b = _pairs(one), _pairs(other)
     return 2 * len(a & b) / (len(a) + len(b)) if a or b else 1.0
 
@@ -36,7 +36,7 @@ class Likeness:
                 self.having[pair].append(number)
 
     def likest(self, text: str, most: int = 1) -> list[tuple[float, int]]:
-        """The best matches as (score, index); ties keep the list's order."""
+        """Return the `most` best matches as (score, index). Ties keep the order of the list."""
         pairs = _pairs(text)
         shared = Counter(chain.from_iterable(self.having.get(pair, ()) for pair in pairs))
         length, lengths = len(pairs), self.lengths

@@ -9,7 +9,7 @@ _LONG_RUN = re.compile(r"(.)\1{9,}")
 
 
 def looks_like_spam(text: str) -> str:
-    """Why an anonymous text should be held for a look ("" when it should not). Nothing is ever dropped."""
+    """Return why an anonymous text should be held for review, or "" if it should not. No text is ever discarded."""
     if _ADDRESS.search(text):
         return "address"
     if _LONG_RUN.search(text):

@@ -1,1 +1,1 @@
-"""What the product knows of the computer and the data folder on which it runs."""
+"""Information about the computer, the network and the data folder that the site runs on."""

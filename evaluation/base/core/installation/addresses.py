@@ -13,14 +13,14 @@ ASK_FOR_ADDRESS = 0x8915  # SIOCGIFADDR of Linux (Debian, Kylin, UOS)
 
 
 def own_addresses() -> list[str]:
-    """IPv4 addresses of this computer, private ones first; without 127.0.0.1. Empty without a network."""
+    """Return this computer's IPv4 addresses without loopback, private ones first. Without a network there are none."""
     found = {*by_name(), *by_interface()}
     usable = [address for address in found if not ipaddress.ip_address(address).is_loopback]
     return sorted(usable, key=lambda a: (not ipaddress.ip_address(a).is_private, ipaddress.ip_address(a)))
 
 
 def by_name() -> Iterator[str]:
-    """Addresses that the host name resolves to; on Windows, all of them."""
+    """Yield the addresses that the host name resolves to. On Windows these are all of the computer's addresses."""
     try:
         known = socket.getaddrinfo(socket.gethostname(), None, socket.AF_INET)
     except OSError:
@@ -29,7 +29,7 @@ def by_name() -> Iterator[str]:
 
 
 def by_interface() -> Iterator[str]:
-    """The address of each network interface, where the system can be asked for it."""
+    """Yield the address of each network interface. Windows yields none."""
     return (address for _name, address in interfaces())
 
 
@@ -49,7 +49,7 @@ def interfaces() -> Iterator[tuple[str, str]]:
 
 
 def is_own(address: str) -> bool:
-    """Return whether this computer has the address now. Nothing listens, and nothing is sent."""
+    """Return whether this computer has the address now. The check binds a socket, but neither listens nor sends."""
     with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET) as probe:
         try:
             probe.bind((address, 0))

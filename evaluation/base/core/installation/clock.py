@@ -1,7 +1,7 @@
-"""Whether the computer's date can be believed. Work that cannot be undone waits while it cannot.
+"""Detects jumps of the computer's clock. Irreversible work waits while the date is in doubt.
 
-The site keeps the last moment that it believed. A clock that is far ahead of that moment is in doubt, until it is
-corrected or somebody of the office confirms the date.
+The site stores the last time that it trusted. If the clock is far ahead of that time, the date is in doubt until the
+clock is corrected or somebody in the office confirms the date.
 """
 
 from dataclasses import dataclass
@@ -12,12 +12,12 @@ from django.utils import timezone
 from evaluation.base.core.models import LastRun
 
 LONGEST_JUMP = timedelta(days=30)
-SMALL_CORRECTION = timedelta(hours=1)  # a clock that goes back by less is not shown to anybody
-# names of `LastRun`
+SMALL_CORRECTION = timedelta(hours=1)  # a smaller step backwards is not reported
+# These are values of `LastRun.name`.
 SWEEP = "sweep"
 BELIEVED = "believed"
 SET_BACK = "set_back"  # what the clock showed before it was set back
-RESUMED = "resumed"  # when scheduled work went on after a pause
+RESUMED = "resumed"  # when scheduled work resumed after a pause
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,7 +28,7 @@ class Clock:
 
     @property
     def doubted_from(self) -> datetime | None:
-        """Return the first moment that is not believed, if the clock has passed it."""
+        """Return the time after which the clock is not trusted, if the clock has passed it; otherwise None."""
         limit = self.believed + LONGEST_JUMP if self.believed else None
         return limit if limit and self.now > limit else None
 
@@ -50,7 +50,10 @@ def is_date_in_doubt() -> bool:
 
 
 def follow_clock() -> Clock:
-    """Believe the present moment unless it is in doubt, and note a clock that was set back. Every sweep calls it."""
+    """Store the current time as trusted unless it is in doubt, and record it if the clock was set back.
+
+    Every sweep calls this.
+    """
     clock = read_clock()
     if clock.believed and clock.believed > clock.now + SMALL_CORRECTION:
         record_run(SET_BACK, clock.believed)

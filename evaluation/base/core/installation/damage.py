@@ -1,4 +1,4 @@
-"""A mark in the data folder says that a laptop's database is damaged. No page and no job uses it while it is there."""
+"""Marks a laptop's database as damaged, by a file in the data folder. While it exists, no page or job uses the data."""
 
 import logging
 import sqlite3
@@ -22,7 +22,7 @@ def is_marked() -> bool:
 
 
 def mark(detail: str) -> None:
-    """Stop all work on the database, until it is restored or the next start finds it sound."""
+    """Write the marker file. It stops all work until the database is restored or passes the check at the next start."""
     if settings.KEEPS_COPIES:
         with suppress(OSError):  # the disk may be full
             _mark().write_text(detail, encoding="utf-8")
@@ -33,16 +33,16 @@ def clear_mark() -> None:
 
 
 def is_damage(error: BaseException) -> bool:
-    """Return whether SQLite says by this error that its file is damaged."""
-    code = getattr(error.__cause__ or error, "sqlite_errorcode", 0) & 0xFF  # without the extended part
+    """Return whether this error means that the SQLite file is corrupt."""
+    code = getattr(error.__cause__ or error, "sqlite_errorcode", 0) & 0xFF  # the primary result code
     return code in {sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB}
 
 
 class MarkOnDamage(logging.Handler):
-    """Pages, jobs and sweeps all log the errors that they cannot handle, so the log is where damage is noticed."""
+    """A log handler that marks the database as damaged. Pages, jobs and sweeps all log their unhandled errors."""
 
     def emit(self, record: logging.LogRecord) -> None:
         error = record.exc_info[1] if record.exc_info else None
-        # `serve` has migrated the database, so a table can only be missing from a file that was emptied since
+        # `serve` has migrated the database, so a missing table means that the file was emptied afterwards.
         if error and (is_damage(error) or str(error).startswith("no such table")):
             mark(str(error))

@@ -1,4 +1,4 @@
-"""Whether the data folder holds the demonstration, whose passwords everybody knows, and how much of it."""
+"""Tracks whether the data folder holds the demonstration, whose passwords are public, and how much of it is built."""
 
 import json
 from dataclasses import asdict, dataclass
@@ -8,7 +8,7 @@ from django.conf import settings
 
 from documents.portable import write_whole
 
-MARKER = "demonstration"  # in the data folder; earlier releases left it empty
+MARKER = "demonstration"  # a file in the data folder; earlier releases left it empty
 PROGRESS = "demonstration-unfinished.json"
 EXPLANATION = b"This folder holds the demonstration. A real office needs another one.\n"
 NOT_FOR_AN_OFFICE = (
@@ -30,7 +30,10 @@ def is_demonstration() -> bool:
 
 
 def is_of_an_earlier_release() -> bool:
-    """Those opened it for real offices too, so somebody may have worked in it."""
+    """Return whether an earlier release made the demonstration.
+
+    Those releases let real offices work in the same folder, so it may hold real data.
+    """
     return not _marker().stat().st_size
 
 
@@ -44,14 +47,14 @@ def advice_for_an_office() -> str:
 
 
 def note_made_up(*words: str) -> None:
-    """List an office or an account in the marker. Whatever is not listed there is taken for real."""
+    """List a fictitious office or account in the marker file. Anything that is not listed is treated as real."""
     if is_demonstration() and not is_of_an_earlier_release():
         with _marker().open("a", encoding="utf-8") as marker:
             marker.write("\t".join(words) + "\n")
 
 
 def made_up() -> set[tuple[str, ...]]:
-    """All that `note_made_up` was told."""
+    """Return the entries that `note_made_up` wrote."""
     try:
         lines = _marker().read_text(encoding="utf-8", errors="replace").splitlines()
     except FileNotFoundError:
@@ -61,9 +64,10 @@ def made_up() -> set[tuple[str, ...]]:
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """How far the demonstration has been made. `left`: the parts that have not been begun, or were broken off.
+    """How much of the demonstration has been built.
 
-    `today`: the day for which it is made. `since`: the made-up time at which the first of them goes on.
+    `today` is the date that it is built for. `left` lists the unfinished parts, and `of` is the number of all parts.
+    `since` is the simulated time at which the first unfinished part resumes.
     """
 
     today: str
@@ -81,7 +85,7 @@ def _progress_file() -> Path:
 
 
 def progress() -> Progress | None:
-    """None once it is complete."""
+    """Return the saved progress, or None if the demonstration is complete."""
     try:
         return Progress(**json.loads(_progress_file().read_bytes()))
     except (FileNotFoundError, PermissionError):  # Windows refuses to open a file that is being replaced

@@ -1,7 +1,8 @@
-"""The door: the second listener of `serve`, by which phones on one network reach a laptop's site.
+"""Manages the “door”: a second listener of `serve`, through which phones on one network reach a laptop's site.
 
-The file `open-to-phones` holds what the office has opened it for. Whether it is open follows from that, the day and
-the network, in `open_now`. `config/serving/door.py` listens accordingly, and `config/web/door.py` decides what passes.
+The file `open-to-phones` lists the purposes for which the office has opened the door. `open_now` works out from that
+list, the date and the current network whether the door is open. `config/serving/door.py` starts and stops the listener,
+and `config/web/door.py` decides which requests it accepts.
 """
 
 import json
@@ -27,10 +28,10 @@ from evaluation.base.core.installation import hall_certificate
 from evaluation.base.core.installation.addresses import ANYWHERE, THIS_COMPUTER, in_url, is_own, own_addresses
 from evaluation.base.core.installation.routers import router_of
 
-OPENINGS: Final = "open-to-phones"  # in the data folder, like the next two
+OPENINGS: Final = "open-to-phones"  # this and the next two are files in the data folder
 REFUSED: Final = "phones-refused"  # holds the address and port on which `serve` cannot listen
-REACHED: Final = "phone-has-connected"  # since the listener was started
-_NETWORK_SECONDS: Final = 5  # for so long the answer about a network is used again
+REACHED: Final = "phone-has-connected"  # exists if a phone has connected since the listener started
+_NETWORK_SECONDS: Final = 5  # how long the result of a network check is cached
 
 
 class Purpose(TextChoices):
@@ -42,7 +43,10 @@ class Purpose(TextChoices):
 
 @dataclass(frozen=True, slots=True)
 class Opening:
-    """`address` and `router` name the network. `meeting` is the code of the meeting with which it ends."""
+    """A permission for phones to connect, for one purpose and until `last_day`.
+
+    `address` and `router` identify the network. `meeting` is the code of the meeting whose end also ends the opening.
+    """
 
     address: str
     router: str
@@ -61,7 +65,7 @@ def marker(name: str) -> Path:
 
 
 def has_door() -> bool:
-    """Return whether `serve` runs the site for this computer alone. With HOST, a proxy or on servers it has none."""
+    """Return whether this installation has a door: it listens only on localhost and is not behind a proxy."""
     return settings.LISTENS_ON in THIS_COMPUTER and not settings.BEHIND_PROXY
 
 
@@ -78,7 +82,7 @@ def door_addresses() -> list[str]:
 
 
 def openings() -> list[Opening]:
-    """Return those whose last day is not over, the newest last. A file that cannot be read opens nothing."""
+    """Return the openings that have not expired, newest last. If the file cannot be read, there are none."""
     try:
         stored = [_opening(**entry) for entry in json.loads(marker(OPENINGS).read_bytes())]
     except (OSError, ValueError, TypeError):
@@ -91,7 +95,10 @@ def _opening(address: str, router: str, purpose: str, last_day: str, meeting: st
 
 
 def open_now() -> list[Opening]:
-    """Return why the door is open; nothing if it is closed. Of two networks at once, the newest opening chooses one."""
+    """Return the openings that apply now. The door is closed if there are none.
+
+    If the computer is on two networks, only the network of the newest opening counts.
+    """
     moment = int(time.monotonic() / _NETWORK_SECONDS)
     here = [opening for opening in openings() if _is_on(opening.address, opening.router, moment)]
     return [opening for opening in here if opening.address == here[-1].address]
@@ -99,7 +106,7 @@ def open_now() -> list[Opening]:
 
 @lru_cache(maxsize=16)
 def _is_on(address: str, router: str, _moment: int) -> bool:
-    """A router that is not known, then or now, decides nothing: a hall may have none."""
+    """Return whether the computer is on this network. An unknown router is ignored, because a hall may have none."""
     return is_own(address) and (not router or router_of(address) in {router, ""})
 
 
@@ -109,13 +116,13 @@ def open_address() -> str:
 
 
 def add_opening(new: Opening) -> None:
-    """Store it in the place of an earlier one for the same purpose."""
+    """Store the opening, replacing any earlier one for the same purpose and meeting."""
     others = [old for old in openings() if (old.purpose, old.meeting) != (new.purpose, new.meeting)]
     keep_openings([*others, new])
 
 
 def keep_openings(kept: Iterable[Opening]) -> None:
-    """Store these and no others."""
+    """Replace the stored openings with these."""
     if entries := [asdict(opening) for opening in kept]:
         write_whole(marker(OPENINGS), json.dumps(entries, default=date.isoformat).encode())
     else:
@@ -128,12 +135,12 @@ def uses_https() -> bool:
 
 
 def origin_at(address: str, port: int | str) -> str:
-    """Return what phones open to reach the site at this address."""
+    """Return the origin (scheme, host and port) at which phones reach the site on this address."""
     return f"{'https' if uses_https() else 'http'}://{in_url(address)}:{port}"
 
 
 def public_url() -> str:
-    """Return the site's address for links in messages: that of the open door, unless PUBLIC_URL names another."""
+    """Return the site's URL for links in messages: the door's if it is open and PUBLIC_URL is local, else PUBLIC_URL."""
     own = urlsplit(settings.PUBLIC_URL)
     if has_door() and own.hostname in THIS_COMPUTER and own.port and (address := open_address()):
         return origin_at(address, own.port)

@@ -1,7 +1,7 @@
-"""Lets phones through the firewall of Windows.
+"""Adds a rule to Windows Firewall that lets phones reach the site.
 
-Whoever cancels Windows' own question, or is no administrator, gets rules that block the program, and these win over
-any rule that allows it. So the program's rules are replaced.
+If the user cancels the firewall's prompt or is not an administrator, Windows creates rules that block the program.
+Those override any rule that allows it, so all of the program's inbound rules are deleted first.
 """
 
 import ctypes
@@ -18,13 +18,14 @@ def can_set_rule() -> bool:
 
 
 def set_rule(port: int) -> bool:
-    """Ask for an administrator's consent at this computer's screen, and return whether it was given."""
+    """Allow the port through the firewall. Return whether an administrator accepted the prompt on this computer."""
     system = os.environ.get("SYSTEMROOT", "C:\\Windows") + "\\System32"
-    program = getattr(sys, "_base_executable", sys.executable)  # in a virtual environment the other only starts it
+    # In a virtual environment, `sys.executable` is only a launcher.
+    program = getattr(sys, "_base_executable", sys.executable)
     firewall = f'"{system}\\netsh.exe" advfirewall firewall'
     delete = f'{firewall} delete rule name=all dir=in program="{program}"'
     add = f'{firewall} add rule name=duty-evaluation dir=in action=allow program="{program}"'
-    add += f" protocol=tcp localport={port} profile=any"  # Windows takes a hall's network for a public one
+    add += f" protocol=tcp localport={port} profile=any"  # Windows treats a hall's network as public
     shell = ctypes.windll.shell32  # type: ignore[attr-defined]
     answer = shell.ShellExecuteW(None, "runas", f"{system}\\cmd.exe", f'/d /s /c "{delete} & {add}"', None, _HIDDEN)
     return bool(answer > _STARTED)

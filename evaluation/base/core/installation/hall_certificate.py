@@ -1,4 +1,4 @@
-"""A certificate for a hall: nobody vouches for it, so phones warn once; what they send is encrypted all the same."""
+"""The self-signed TLS certificate for a meeting hall. Phones warn about it once, but the traffic is encrypted."""
 
 import ssl
 from pathlib import Path
@@ -12,7 +12,11 @@ def files() -> tuple[Path, Path]:
 
 
 def is_usable() -> bool:
-    """One that has expired or names another address still serves: browsers warn as before, and slips stay valid."""
+    """Return whether the certificate and its key can be loaded.
+
+    A certificate that has expired or names another address is still used: browsers warn either way, and the printed
+    slips stay valid.
+    """
     certificate, key = files()
     if not certificate.exists():
         return False

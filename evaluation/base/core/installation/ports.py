@@ -1,4 +1,4 @@
-"""The port that a laptop's site keeps to, and the one that it had to leave."""
+"""Reads the port that a laptop's site uses, and the previous port if the site had to change it."""
 
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -8,7 +8,7 @@ from typing import Final
 from django.conf import settings
 from django.utils import timezone
 
-PORT: Final = "port"  # in the data folder, like the next
+PORT: Final = "port"  # this and the next are files in the data folder
 FORMER_PORT: Final = "former-port"
 PORTS: Final = range(1, 65536)
 _TOLD_FOR: Final = timedelta(days=14)
@@ -22,7 +22,7 @@ class PortChange:
 
 
 def read_port(file: Path) -> int | None:
-    """Return None for a file that is missing or holds no port."""
+    """Return the port stored in the file, or None if the file is missing or holds no valid port."""
     try:
         port = int(file.read_text(encoding="utf-8-sig"))
     except (OSError, ValueError):

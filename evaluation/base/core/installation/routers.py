@@ -1,4 +1,4 @@
-"""Tells networks apart by their router: two of them often give a computer the same address, such as 192.168.1.100."""
+"""Identifies a network by its router, because two networks often assign the same address, such as 192.168.1.100."""
 
 import re
 import socket
@@ -15,9 +15,9 @@ _HARDWARE_ADDRESS: Final = r"(?:[0-9a-f]{2}[:-]){5}[0-9a-f]{2}"
 
 
 def router_of(address: str) -> str:
-    """Return the hardware address of the router on the network of this own address; empty if none is known.
+    """Return the MAC address of the router on the network where this computer has `address`, or "" if it is unknown.
 
-    It is read from the system's tables of routes and neighbours. Nothing is sent.
+    This reads the system's routing and ARP tables. It sends nothing.
     """
     try:
         gateway = _gateway_on_linux(address) if UNIX else _gateway_on_windows(address)
@@ -40,7 +40,7 @@ def _gateway_on_linux(address: str) -> str:
 
 
 def _gateway_on_windows(address: str) -> str:
-    """Only the figures are read, since the headings are in the system's language."""
+    """Return the default gateway from `route print`. Only numbers are matched, because the headings are localised."""
     default_route = rf"^\s*0\.0\.0\.0\s+0\.0\.0\.0\s+([\d.]+)\s+{re.escape(address)}\s"
     route = re.search(default_route, _output("route", "print", "-4"), re.MULTILINE)
     return route[1] if route else ""

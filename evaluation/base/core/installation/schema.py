@@ -1,10 +1,10 @@
-"""Whether a database has the tables of this version."""
+"""Checks whether a database's schema is up to date."""
 
 from django.db import connections
 from django.db.migrations.executor import MigrationExecutor
 
 
 def lacks_migrations(alias: str) -> bool:
-    """Whether migrations of this version are missing in this database."""
+    """Return whether the database has unapplied migrations."""
     executor = MigrationExecutor(connections[alias])
     return bool(executor.migration_plan(executor.loader.graph.leaf_nodes()))

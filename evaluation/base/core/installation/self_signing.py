@@ -1,4 +1,4 @@
-"""Makes the hall's certificate. `serve` only reads it, and does not load this module's library."""
+"""Creates the hall's self-signed certificate. It is a separate module so that `serve` need not load `cryptography`."""
 
 import ipaddress
 from datetime import timedelta
@@ -16,7 +16,7 @@ DAYS = 90
 
 
 def make_hall_certificate(names: list[str]) -> None:
-    """Make one for these addresses or host names, in the place of any earlier one."""
+    """Create a certificate for these addresses or host names, replacing any earlier one."""
     certificate_file, key_file = hall_certificate.files()
     key = ec.generate_private_key(ec.SECP256R1())
     write_whole(key_file, _key_bytes(key))

@@ -1,1 +1,1 @@
-"""What lists need beside `tables`: the order of names, and Excel files with the office's columns."""
+"""Helpers for the lists in `core.tables`: sort orders, name lookups and Excel export."""

@@ -12,12 +12,15 @@ from django_tables2.utils import Accessor, signature
 
 
 def exportable(table: Any) -> dict[str, Any]:
-    """Name → column, of all that a file can have."""
+    """Return the columns that can be exported, by name."""
     return {column.name: column for column in table.columns.iterall() if not column.column.exclude_from_export}
 
 
 def values_of(table: Any, names: Sequence[str] | None = None) -> Iterator[list[Any]]:
-    """The heading and the rows of the Excel file. In `names`, an empty one stands for an empty column."""
+    """Yield the heading row and then the data rows of the Excel file.
+
+    An empty name in `names` gives an empty column.
+    """
     by_name = exportable(table)
     usual = [name for name in by_name if name not in table.optional]
     columns = [by_name[name] if name else None for name in (usual if names is None else names)]
@@ -31,7 +34,7 @@ def values_of(table: Any, names: Sequence[str] | None = None) -> Iterator[list[A
 def _value_of(column: Any, table: Any, example: object) -> Callable[[Any], object]:
     if column is None:
         return lambda _row: None
-    is_default = getattr(column.value, "__func__", None) is Column.value  # which only passes on to `render`
+    is_default = getattr(column.value, "__func__", None) is Column.value  # the default only calls `render`
     convert = column.column.render if is_default else column.value
     read, (wanted, anything) = reader(column, example), signature(convert)
     given = {"column": column.column, "bound_column": column, "table": table}
@@ -45,7 +48,7 @@ def _value_of(column: Any, table: Any, example: object) -> Callable[[Any], objec
 
 
 def reader(column: Any, example: object) -> Callable[[Any], object]:
-    """What finds the value of a row: a choice in words, as the library does it."""
+    """Return a function that reads this column's value from a record. For a field with choices it gives the label."""
     path = Accessor(column.accessor)
 
     attribute = attrgetter(".".join(path.bits)) if isinstance(example, Model) else None
@@ -57,15 +60,15 @@ def reader(column: Any, example: object) -> Callable[[Any], object]:
         except ObjectDoesNotExist:
             return None
         except AttributeError:
-            pass  # the library knows more ways, and is ten times slower
+            pass  # fall back on the library's accessor, which handles more cases but is ten times slower
         try:
             return path.resolve(record)
         except (AttributeError, KeyError, TypeError, ValueError):
-            return None  # the column says whether that is an error
+            return None  # the column decides whether this is an error
 
     if not isinstance(example, Model) or not (labels := dict(getattr(path.get_field(example), "flatchoices", ()))):
         return read
-    words = {value: str(label) for value, label in labels.items()}  # of this language
+    words = {value: str(label) for value, label in labels.items()}  # in the active language
 
     def read_choice(record: Any) -> object:
         value = read(record)
@@ -75,5 +78,5 @@ def reader(column: Any, example: object) -> Callable[[Any], object]:
 
 
 def percent_of(share: str) -> float | None:
-    """For Excel, the number in “74.7%”. None where the page has a dash or nothing."""
+    """Return the number in a text such as “74.7%”, for Excel. Return None if the text is not a percentage."""
     return float(share.removesuffix("%")) if share.endswith("%") else None

@@ -1,7 +1,7 @@
-"""The columns of a list's Excel file as an office chooses, names and orders them.
+"""Lets an office choose, rename and order the columns of a list's Excel file.
 
-`?format=xlsx&columns=choose` shows the form, and `columns=chosen` gives the file. Only the list's own view says which
-columns exist for this reader: a stored name that it does not offer is left out.
+`?format=xlsx&columns=choose` shows the form, and `columns=chosen` returns the file. The list's view decides which
+columns this user may export: a stored column that the view does not offer is left out.
 """
 
 from __future__ import annotations
@@ -27,29 +27,32 @@ if TYPE_CHECKING:
 
 CHOOSER = "organiser"
 TEMPLATE = "ui/choose_columns.html"
-SPARE_EMPTY = 3  # further empty columns on offer
+SPARE_EMPTY = 3  # how many extra blank columns the form offers
 LONGEST_HEADING = 60
 LAST_PLACE = 999
 
 
 class FileColumn(NamedTuple):
-    name: str  # none for a column that stays empty
+    name: str  # "" for a blank column
     heading: str
 
 
 @dataclass(frozen=True, slots=True)
 class Offer:
-    """What a list can put into its file. `usual` names the columns that it has unless the office chooses."""
+    """The columns that a list can export. `usual` names the default columns."""
 
     list_key: str
     title: str
     headings: dict[str, str]
     usual: list[str]
-    address: str = ""  # of the list, as it was filtered and sorted
+    address: str = ""  # the list's URL, with its filters and sort order
 
     @classmethod
     def of_headings(cls, list_key: str, title: str, heading: Sequence[str]) -> Offer:
-        """Columns are known by their words, since their places can differ from one year to the next."""
+        """Build an offer from plain headings.
+
+        Columns are named by a hash of the heading, since positions can change.
+        """
         words = [str(word) for word in heading]
         names = [f"c{crc32(word.encode()):x}_{words[:place].count(word)}" for place, word in enumerate(words)]
         return cls(list_key, title, dict(zip(names, words, strict=True)), names)
@@ -59,7 +62,7 @@ class Offer:
 
     @classmethod
     def of(cls, signed: str) -> Offer:
-        """Raises Http404."""
+        """Load an offer from its signed form. Raise Http404 if the signature is wrong."""
         try:
             return cls(**signing.loads(signed, salt=TEMPLATE))
         except signing.BadSignature:
@@ -77,7 +80,7 @@ class Offer:
 
 
 def _asks(request: HttpRequest, word: str) -> int | None:
-    """The congress, if its office asks for this."""
+    """Return the congress's ID if an organiser requests `?columns=<word>`; otherwise None."""
     by = getattr(request, "membership", None)
     return by.congress_id if by and by.role == CHOOSER and request.GET.get("columns") == word else None
 
@@ -92,7 +95,7 @@ def is_choosing(request: HttpRequest) -> bool:
 
 
 def choice_page(request: HttpRequest, offer: Offer) -> HttpResponse | None:
-    """The form, if the request asks for it."""
+    """Return the page for choosing columns if the request asks for it; otherwise None."""
     congress_id = _asks(request, "choose")
     if congress_id is None:
         return None
@@ -108,7 +111,10 @@ def save_columns(congress_id: int, list_key: str, columns: Sequence[FileColumn])
 
 
 class ColumnsForm(forms.Form):
-    """A row for each column, the chosen ones first. Fields are named by the column, empty ones by a number."""
+    """A form with one row for each column, the chosen columns first.
+
+    Field names end in the column's name, or in a number for a blank column.
+    """
 
     def __init__(self, *args: Any, offer: Offer, congress_id: int, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -146,7 +152,10 @@ class ColumnsForm(forms.Form):
             yield [self[f"{part}-{key}"] for part in ("take", "heading", "place")]
 
     def clean(self) -> dict[str, Any]:
-        """Of two columns with one position, the one that was moved there comes first."""
+        """Return the ticked columns in order.
+
+        If two have the same position, the one that was moved there comes first.
+        """
         typed, placed = self.cleaned_data, []
         if self.errors:
             return typed

@@ -20,11 +20,14 @@ if TYPE_CHECKING:
 
 
 MAKE_LIST = "lists.make_file"
-AT_ONCE = 120  # most rows exported within the request: a town's lists come with one click, in the time of a page
+AT_ONCE = 120  # up to this many rows are exported within the request, which covers a town's lists
 
 
 def leave_to_worker(request: HttpRequest, title: str, rows: Sized | int) -> HttpResponse | None:
-    """Queue the export and redirect to its progress page. None in the worker, or if it reads few rows."""
+    """Queue the export and return a redirect to its progress page.
+
+    Return None if the caller should answer the request itself, as it does for a short list or inside the worker.
+    """
     by = getattr(request, "membership", None)
     if by is None or hasattr(request, "on_progress") or is_choosing(request) or _count(rows) <= AT_ONCE:
         return None
@@ -42,7 +45,7 @@ def leave_to_worker(request: HttpRequest, title: str, rows: Sized | int) -> Http
 
 
 def _count(rows: Sized | int) -> int:
-    """Only as far as the limit, and without reading a row: ten years of a city are thousands."""
+    """Count the rows. A queryset is counted only to just above `AT_ONCE`, because it may have thousands."""
     if isinstance(rows, QuerySet):
         return rows.order_by().values("pk")[: AT_ONCE + 1].count()
     return rows if isinstance(rows, int) else len(rows)

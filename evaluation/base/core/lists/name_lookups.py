@@ -1,4 +1,4 @@
-"""Lookups that compare a column with a name as `documents.spelling` does, however either of them is spelt."""
+"""Database lookups that match a name in any of the spellings that `documents.spelling` treats as equal."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ from documents.spelling import any_spelling
 
 
 class Mentions(Lookup):  # type: ignore[type-arg]  # Django's class takes no argument when it runs
-    """`name__mentions="热合曼"` selects the rows that have this in their name."""
+    """`name__mentions="热合曼"` selects the rows whose name contains this text."""
 
     lookup_name = "mentions"
 
@@ -21,7 +21,7 @@ class Mentions(Lookup):  # type: ignore[type-arg]  # Django's class takes no arg
 
 
 class Matches(Mentions):
-    """`name__matches="闵 秋实"` selects the rows of this name."""
+    """`name__matches="闵 秋实"` selects the rows whose whole name is this text."""
 
     lookup_name = "matches"
 

@@ -1,4 +1,4 @@
-"""The order in which an office lists names: by pinyin or by strokes (姓氏笔画). Every list asks here."""
+"""Sorts people's names in the order that the office chose: by pinyin or by stroke count (姓氏笔画)."""
 
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, TypeVar
@@ -20,18 +20,21 @@ class NameOrder(TextChoices):
 
 
 def name_key(path: str = "") -> Case:
-    """For `order_by`. `path` leads to a deputy or a listed person, with its "__"."""
+    """Return an `order_by` expression for the office's order of names.
+
+    `path` is the lookup path to a deputy or a listed person, and ends in "__".
+    """
     by_strokes = When(Q((f"{path}congress__name_order", NameOrder.STROKES)), then=F(f"{path}strokes"))
     return Case(by_strokes, default=F(f"{path}pinyin"), output_field=CharField())
 
 
 def as_listed(congress: "Congress", people: Iterable[Item], name: Callable[[Item], str]) -> list[Item]:
-    """A new list for papers: by strokes where the office has chosen them, else as it was given."""
+    """Return the people in the order for papers: by strokes if the office chose that, otherwise as given."""
     if congress.name_order != NameOrder.STROKES:
         return list(people)
     return sorted(people, key=lambda person: stroke_key(name(person)))
 
 
 def without_strokes(names: Iterable[str]) -> list[str]:
-    """The names that cannot be placed, each with its characters that the table lacks: 陈㛃（㛃）."""
+    """Return the names that cannot be sorted by strokes, each followed by its unknown characters: 陈㛃（㛃）."""
     return [f"{name}（{unknown}）" for name in dict.fromkeys(names) if (unknown := unknown_characters(name))]

@@ -1,6 +1,7 @@
-"""Names that hold numbers, in the order of counting: 第2 and 第二 before 第10 and 第十.
+"""Sorts names by the value of the numbers in them, so that 第2 and 第二 come before 第10 and 第十.
 
-The key is the text with each number in ten digits. Python and PostgreSQL make it by the same replacements.
+The sort key is the text with each number padded to ten digits. Python and PostgreSQL build it with the same
+replacements.
 """
 
 import re
@@ -30,7 +31,7 @@ _REPLACEMENTS = (
 
 @lru_cache(maxsize=4096)
 def natural_key(text: str) -> str:
-    """For `sorted`. Reads Chinese numerals below a thousand."""
+    """Return the sort key of the text. Chinese numerals below a thousand are read as numbers."""
     key = text.translate(_TO_DIGITS)
     for pattern, replacement in _REPLACEMENTS:
         key = re.sub(pattern, replacement, key)
@@ -38,7 +39,10 @@ def natural_key(text: str) -> str:
 
 
 def any_numerals(typed: str) -> str:
-    """A pattern that finds `typed` however its numbers are written, with or without 第. Empty if it has no number."""
+    """Return a regular expression that matches `typed` with Arabic or Chinese numerals, with or without 第.
+
+    Return "" if `typed` contains no number.
+    """
     parts = re.split(f"第?([{_FIGURES}]+)", "".join(typed.split()))
     for place, part in enumerate(parts):
         key = natural_key(part)
@@ -51,7 +55,7 @@ def any_numerals(typed: str) -> str:
 
 
 class Natural(Func):
-    """`natural_key` for `order_by`."""
+    """The database function that computes `natural_key`, for use in `order_by`."""
 
     function = "natural_key"
     arity = 1
@@ -65,7 +69,7 @@ class Natural(Func):
 
 
 def teach_sqlite(*, connection: BaseDatabaseWrapper, **_signal: Any) -> None:
-    """connection_created handler."""
+    """Register `natural_key` as a function on a new SQLite connection. This receives `connection_created`."""
     if connection.vendor == "sqlite":
         connection.connection.create_function(
             Natural.function, 1, lambda text: text and natural_key(text), deterministic=True
@@ -73,7 +77,7 @@ def teach_sqlite(*, connection: BaseDatabaseWrapper, **_signal: Any) -> None:
 
 
 def numbered_in_order(items: Iterable[Item], name: Callable[[Item], str]) -> list[Item]:
-    """In the given order, but names that differ only in their numbers stand together, in the order of these."""
+    """Return the items in the given order, but group names that differ only in their numbers and sort each group."""
     series: dict[str, list[Item]] = {}
     for item in items:
         series.setdefault(_NUMBER.sub("0", natural_key(name(item))), []).append(item)

@@ -1,1 +1,1 @@
-"""What every app adds to the site's pages: menu entries, prompts and buttons."""
+"""The ways in which an app adds menu entries, prompts and buttons to the site's pages."""

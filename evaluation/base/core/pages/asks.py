@@ -21,7 +21,7 @@ class Reply:
     """A one-click reply on the home page. `otherwise` labels the link to the other options."""
 
     url: str
-    field: tuple[str, str]  # what the button posts
+    field: tuple[str, str]  # the name and value that the button posts
     words: str
     otherwise: str
 
@@ -33,8 +33,8 @@ class Ask:
     about: str = ""
     due_on: date | None = None
     reply: Reply | None = None
-    is_first: bool = False  # it comes before all dated work
-    can_wait: bool = False  # it stands below the work in hand, and never gets the main button
+    is_first: bool = False  # shown before all work that has a due date
+    can_wait: bool = False  # shown below current work, and never given the main button
 
 
 def asked_of(who: Membership) -> list[Ask]:

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Move(Generic[M]):
-    """`name` is the URL slug, `button` the label; `help` explains the effect."""
+    """An action button on a detail page. `name` is its URL slug, `button` its label, and `help` explains its effect."""
 
     name: str
     transition: Transition[M]
@@ -33,18 +33,18 @@ class Move(Generic[M]):
 
     @property
     def asks(self) -> bool:
-        """Whether it has form fields or help text to show."""
+        """Return whether the move has form fields or help text to show."""
         return bool(cast("type[Form]", self.form).base_fields) or bool(self.help)
 
 
 def possible(moves: Iterable[Move[M]], row: M, by: Membership) -> list[Move[M]]:
-    """The moves `by` may perform on the row now, in one query."""
+    """Return the moves that `by` may perform on the row now, in one query."""
     known = list(moves)
     may = allowed_among(by, [move.transition for move in known], row)
     return [move for move in known if move.transition in may]
 
 
 def recordable(moves: Iterable[Move[M]], row: M, by: Membership) -> list[Move[M]]:
-    """The moves that `by` can only record for somebody else, and may record now. At most one query."""
+    """Return the moves that `by` may record for somebody else now but cannot perform in person. At most one query."""
     others = [move for move in moves if move.transition.recorded and not move.transition.role_may(by)]
     return possible(others, row, recording(by, on=timezone.localdate()))

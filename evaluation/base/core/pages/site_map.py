@@ -1,6 +1,6 @@
-"""Where an app registers its menu entries, search and guides: in its `navigation.py`, imported when Django starts.
+"""Registers menu entries, searches and guides. Each app calls this from its `navigation.py` when Django starts.
 
-Within an area, the search page or a chapter of the help, entries are sorted by rising `order`.
+Within a menu area, the search page or a chapter of the help, entries are sorted by ascending `order`.
 """
 
 from bisect import insort
@@ -33,17 +33,17 @@ class MenuArea:
 EVALUATION = MenuArea(pgettext_lazy("menu", "Evaluation"), order=20)
 DUTIES = MenuArea(pgettext_lazy("menu", "Duties"), order=30)
 DEPUTIES = MenuArea(_("Deputies"), order=60)
-BESIDE_NAME = None  # instead of an area: the menu under the reader's name
+BESIDE_NAME = None  # pass this as the area to put an entry in the user menu
 
 
 @dataclass(frozen=True, eq=False)
 class OptionalArea:
-    """Work beyond the evaluation. Its menu entries appear once an office switches it on, or it holds data."""
+    """A feature outside the evaluation. Its menu entries appear once an office switches it on or has data in it."""
 
     name: str  # stored in `Congress.areas`
     label: Promise
     about: Promise
-    data: Callable[[int], Iterable[QuerySet[Any]]]  # of the congress with this ID: any row is enough
+    data: Callable[[int], Iterable[QuerySet[Any]]]  # takes a congress ID; any row in the querysets counts as data
 
 
 @dataclass(frozen=True)
@@ -125,16 +125,17 @@ def add_menu_entry(
     paths: tuple[str, ...] = (),
     papers: tuple[str, ...] = (),
 ) -> None:
-    """Show a page to these roles. The view still checks access itself.
+    """Add a menu entry for these roles. The view must still check access.
 
-    `paths`: where else it is the current one. `papers`: the kinds that are made there and are in no plan's catalogue.
+    The entry is also highlighted on the pages under `paths`. `papers` lists the kinds of paper that are made on this
+    page and are in no plan's catalogue.
     """
     entry = MenuEntry(area, url_name, label, frozenset(roles), order, stage, optional, paths, papers)
     insort(menu_entries, entry, key=_ORDER)
 
 
 def optional_areas() -> list[OptionalArea]:
-    """In the order of the main menu."""
+    """Return the optional areas in the order of the main menu."""
     places = [(entry.area.order, entry.optional) for entry in menu_entries if entry.area and entry.optional]
     return list(dict.fromkeys(optional for _order, optional in sorted(places, key=itemgetter(0))))
 
@@ -149,10 +150,10 @@ def add_search(
     texts: Texts | None = None,
     is_listed: bool = True,
 ) -> None:
-    """Search `rows(by, typed)` for everybody whose menu has the list `list_name`.
+    """Add `rows(by, typed)` to the site search, for users whose menu has the list `list_name`.
 
-    `texts`: the full-text search that `rows` uses, if any, so that the page can say when it was cut short.
-    `is_listed`: that list has these rows too, so that the search shows only the first few.
+    `texts` returns the full-text search that `rows` uses, if any, so that the page can say when results were cut off.
+    `is_listed` means that the list shows the same rows, so the search page needs to show only the first few.
     """
     insort(search_kinds, SearchKind(label, list_name, rows, hit, order, texts, is_listed), key=_ORDER)
 

@@ -12,7 +12,7 @@ register = template.Library()
 
 @register.filter
 def marked(text: str, spare: str = "") -> SafeString:
-    """The text with names, numbers and addresses highlighted, except for the name `spare`."""
+    """Highlight the passages that may identify a person, except for the name `spare`."""
     return highlighted(text, marks_in(text, spare=[spare]))
 
 

@@ -1,1 +1,1 @@
-"""How an entry that was made by mistake is taken back."""
+"""The shared tools for undoing an entry that was made by mistake."""

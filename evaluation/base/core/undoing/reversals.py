@@ -1,6 +1,6 @@
-"""Actions that take something back and ask for nothing but a reason. They share one page.
+"""Registers reversals: actions that undo something and need no input except a reason. They share one page.
 
-A module registers each in its `reversals.py`, and shows the link with the tags of `templatetags/way_back.py`.
+An app registers them in its `reversals.py`, and links to them with the tags in `templatetags/way_back.py`.
 """
 
 from __future__ import annotations
@@ -27,13 +27,16 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Reversal:
-    """The page asks for a reason if the action takes `reason`, and insists unless that has a default.
+    """An undo action and the texts of its confirmation page.
 
-    help   what will happen, said before the button
-    page   the address of the page that shows the row
-    then   where to go afterwards, if not there
-    about  the row in words
-    last   for an action that takes back a row's latest step: its key and name. The action gets the key as `seen`
+    The page asks for a reason if the action has a `reason` parameter. The reason is required unless it has a default.
+
+    - `help` says what will happen, and is shown above the button.
+    - `page` returns the URL of the page that shows the row.
+    - `then` returns the URL to redirect to afterwards, if that is not `page`.
+    - `about` returns a description of the row.
+    - `last` is for an action that undoes a row's latest step, and returns that step's key and name. The action receives
+        the key as `seen`.
     """
 
     action: Callable[..., object]
@@ -70,7 +73,7 @@ def fixed_page(url_name: str) -> Callable[[Any], str]:
 
 
 def given_reason(reason: str, *, is_needed: bool = True, longest: int = LONGEST_REASON) -> str:
-    """The reason as it is stored. Raises ReasonMissing, TextTooLong."""
+    """Return the reason, stripped for storage. Raise ReasonMissing or TextTooLong if it is not acceptable."""
     cleaned = clean_text(reason, longest)
     if is_needed and not cleaned:
         raise ReasonMissing

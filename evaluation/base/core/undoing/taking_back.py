@@ -1,4 +1,4 @@
-"""What goes with an entry that is deleted or corrected because it was made by mistake. The audit log keeps it."""
+"""Helpers that clean up after a mistaken entry is deleted or corrected. The audit log keeps the original event."""
 
 from collections.abc import Iterable
 from datetime import date, datetime, time
@@ -12,19 +12,19 @@ from evaluation.base.core.models import Notice
 
 
 def delete_files(rows: Iterable[Any], field: str = "file") -> None:
-    """Delete rows that have a file in `field`, and the files once it is certain that the rows are gone."""
+    """Delete the rows now, and their files in `field` after the transaction commits."""
     for row in rows:
         row.delete()
         transaction.on_commit(partial(getattr(row, field).delete, save=False))
 
 
 def delete_notices(congress_id: int, code: str) -> None:
-    """The notifications that lead to a page of the deleted row with this code."""
+    """Delete the notices that link to a page of the row with this code."""
     Notice.objects.filter(congress=congress_id, link__contains=f"/{code}/").delete()
 
 
 def moved_to(moment: datetime, day: date) -> datetime:
-    """Unchanged if it is on that day already; else noon of the day, or now if that is earlier."""
+    """Return a time on `day`: `moment` if it is on that day already, otherwise noon, but never later than now."""
     if timezone.localdate(moment) == day:
         return moment
     return min(timezone.now(), timezone.make_aware(datetime.combine(day, time(12))))

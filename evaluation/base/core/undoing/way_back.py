@@ -1,6 +1,7 @@
-"""The answers to “and if that was a mistake?”. Each transition gives one of them as `back=`.
+"""The ways in which a mistaken action can be undone. Each transition declares one of them as `back=`.
 
-Transitions are named as in the audit log, so that two can name each other and a module can name a later one.
+Transitions are referred to by their names in the audit log. That lets two transitions refer to each other, and lets an
+app refer to a transition of a higher app.
 """
 
 from __future__ import annotations
@@ -15,9 +16,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Undo:
-    """After that transition, pages and papers say what they said before. Only the history and the log differ.
+    """The transition named `by` undoes the action fully. Only the history and the audit log show that it happened.
 
-    `or_by` is for those who may not use `by`, as a deputy withdraws an entry that the office would delete.
+    `or_by` names an alternative for users who may not use `by`. For example, the office deletes an entry, but a deputy
+    withdraws it.
     """
 
     by: str
@@ -26,22 +28,22 @@ class Undo:
 
 @dataclass(frozen=True, slots=True)
 class Correction:
-    """That transition puts the mistake right, though it leaves a trace or something has to be entered again."""
+    """The transition named `by` corrects the mistake, but it leaves a trace or something must be entered again."""
 
     by: str
 
 
 class Harmless(Enum):
-    NO_CHANGE = auto()  # it only calculates, prints or reminds
-    REPEAT = auto()  # doing it again with the right values corrects it
-    REDO = auto()  # it takes back one of several kinds of step, and that step can be done again
+    NO_CHANGE = auto()  # the action only calculates, prints or reminds
+    REPEAT = auto()  # repeating the action with the right values corrects it
+    REDO = auto()  # the action itself undoes one of several kinds of step, and that step can be done again
 
 
 NO_CHANGE, REPEAT, REDO = Harmless
 
 
 class Ground(Enum):
-    """The only grounds on which a step may have no way back."""
+    """The only accepted reasons for an action to be irreversible."""
 
     SECRECY = auto()
     SIGNATURE = auto()
@@ -50,7 +52,7 @@ class Ground(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Irreversible:
-    """There is no way back. The step's page shows `reason` beforehand, with the tag `no_way_back`."""
+    """The action cannot be undone. Its page shows `reason` beforehand, with the template tag `no_way_back`."""
 
     ground: Ground
     reason: str | Promise
@@ -59,4 +61,4 @@ class Irreversible:
 WayBack: TypeAlias = Undo | Correction | Harmless | Irreversible
 
 IRREVERSIBLE: dict[str, Irreversible] = {}  # by the transition's name
-UNCHANGING: set[str] = set()  # the names of those with `NO_CHANGE`
+UNCHANGING: set[str] = set()  # the names of the transitions with `back=NO_CHANGE`

@@ -1,6 +1,6 @@
-"""After each action: the to-dos of its subjects are written anew, and the plan's process goes where the rows say.
+"""Refreshes the to-dos and moves the plan's process after each action, inside the action's transaction.
 
-All in the action's own transaction. An action knows neither to-dos nor processes; `core.audit` tells of it here.
+Actions know nothing about to-dos or processes. `core.audit` sends the signal `event_logged`, which `on_event` receives.
 """
 
 from collections import defaultdict
@@ -26,14 +26,14 @@ from evaluation.outcomes.figures.returns.heard_below import settle_returned
 from workflows.position import follow, start_anew
 from workflows.processes import cycle_of
 
-Rounds = dict[int, int | None]  # assessment → its group
+Rounds = dict[int, int | None]  # assessment ID → the ID of its deputy group
 
 
 def on_event(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:
-    """Called after each event, with all that it is about."""
+    """Refresh the to-dos and processes that a logged action may have changed. This receives `event_logged`."""
     for target in targets:
         model = target._meta.model  # noqa: SLF001 - `request.user` is a lazy object of another type
-        if todos.has_todos(model) and not isinstance(target, Plan | Assessment):  # theirs follow below
+        if todos.has_todos(model) and not isinstance(target, Plan | Assessment):  # these two are refreshed below
             todos.refresh(model, [target.pk])
         if isinstance(target, Congress) and action.startswith("figures."):
             _follow_returns(by, target.pk, target.parent_id)
@@ -46,7 +46,8 @@ def on_event(by: Membership, action: str, targets: Sequence[Model], **_kwargs: o
             _follow_returns(by, plan.congress_id)
         elif not audit.at_the_end(plan, partial(follow, plan.pk, by)):
             follow(plan.pk, by, set(subjects.values()), of_list=isinstance(targets[0], Plan | Assessment))
-        # the review waits for this meeting. It is sealed in the middle of the review's sealing, whose own event follows
+        # A review waits for the meeting that rates it again, so update the review too. Skip that for sealing: the
+        # meeting is sealed while the review is being sealed, and the review's own event follows.
         if plan.rates_again and plan.copied_from_id and action != SEAL.name:
             _follow_all(plan.copied_from_id, by)
         if plan.part_of_id:
@@ -54,26 +55,26 @@ def on_event(by: Membership, action: str, targets: Sequence[Model], **_kwargs: o
 
 
 def follow_regained_seats(change: SeatChange, **_kwargs: object) -> None:
-    """Seat listener. Whoever was evaluated before losing the seat stayed in the plan, and is now asked again."""
+    """Update the plans in which a deputy who regained a seat still takes part. This receives `seats_settled`."""
     stayed = Assessment.objects.filter(mandate__in=change.regained, participation=Participation.ACTIVE)
     for plan in Plan.objects.filter(pk__in=stayed.values("plan"), state=PlanState.RUNNING).select_related("congress"):
         _follow_all(plan.pk, system_membership(plan.congress))
 
 
 def _unrated(plan: Plan) -> Rounds:
-    """Return those whose deadlines follow another deputy's result: see `result_beside`."""
+    """Return the assessments that are not rated, whose deadlines follow another deputy's result (`result_beside`)."""
     if rules_of(plan).written_on_ballot:
         return {}
     return dict(plan.assessments.filter(delivery=Delivery.WRITTEN).values_list("pk", "group"))
 
 
 def _begins(plan: Plan) -> bool:
-    """Whether it was published or restored just now."""
+    """Return whether the plan needs a new process, because it has just been published or restored."""
     return plan.state == PlanState.RUNNING and getattr(cycle_of(plan), "status", None) in {None, PROCESS.CANCELED}
 
 
 def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
-    """Plan → the assessments whose to-dos the action may have changed, with their groups."""
+    """Return, for each affected plan, the assessments whose to-dos the action may have changed, with their groups."""
     found: dict[Plan, Rounds] = defaultdict(dict)
     for target in targets:
         match target:
@@ -81,7 +82,7 @@ def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
                 continue
             case Plan():
                 found[target] |= dict(target.assessments.values_list("pk", "group")) if target.published_at else {}
-            case Meeting():  # its own business, such as agenda and wall, changes no deputy's rows
+            case Meeting():  # `meeting.*` actions, such as editing the agenda, change no deputy's to-dos
                 of_meeting = target.deputies.values_list("assessment", "assessment__group")
                 found[target.plan] |= {} if action.startswith("meeting.") else dict(of_meeting)
             case Assessment():
@@ -94,14 +95,14 @@ def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
 
 
 def _follow_returns(by: Membership, *congresses: int | None) -> None:
-    """A year does not wait for deputies whom a lower office has heard."""
+    """Update these congresses' annual plans, so that they stop waiting for deputies evaluated by a lower office."""
     for congress in filter(None, congresses):
         for year in settle_returned(congress):
             _follow_all(year.pk, by)
 
 
 def _follow_year(joined: Plan, by: Membership, target: Model) -> None:
-    """A year does not wait for deputies who have their result from a meeting that is joined to it."""
+    """Update the annual plan that `joined` is part of, so that it stops waiting for deputies evaluated there."""
     if year := Plan.objects.filter(pk=joined.part_of_id or 0, state=PlanState.RUNNING).first():
         is_settled = isinstance(target, Meeting) and settle_heard(joined, year)
         if release_unheard(year) or is_settled or target == joined:

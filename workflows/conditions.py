@@ -1,7 +1,7 @@
-"""What is true of a round now, read from the rows of the stages.
+"""The conditions that flows use to decide whether a plan has a step, and whether a step is complete.
 
-A step asks here whether it is over, so that an action done early, late, twice or undone never leaves the
-process and the year at odds.
+Each condition is computed from the current data. So the process stays correct when an action is done early, late or
+twice, or is undone.
 """
 
 from collections.abc import Callable
@@ -21,7 +21,7 @@ from evaluation.cycle.result.states import ResultState
 from evaluation.outcomes.appraisal.commending.queries import commendation_of
 from workflows.scope import Scope
 
-# for `when=` and `listed=`
+# -- Conditions on a plan's rules, for a step's `when=` and `listed=`.
 
 
 def names(stage: Stage) -> Callable[[Rules], bool]:
@@ -48,42 +48,45 @@ def tells_in_private(rules: Rules) -> bool:
     return not announces(rules)
 
 
-# opinions
+# -- Opinions.
 
 
 def opinions_collected(scope: Scope) -> bool:
-    """Nobody of the round is left about whom opinions are collected; after the count nobody waits for them."""
+    """Return whether collection is closed for every deputy of the round who has no result yet."""
     return not not_closed(scope.deputies().filter(result__isnull=True)).exists()
 
 
-# the meeting
+# -- The meeting.
 
 
 def _rated(scope: Scope) -> QuerySet[Assessment]:
-    """Without those who report in writing, where the plan has no vote on them."""
+    """Return the deputies who are voted on. Those who report in writing count only if the plan has a vote on them."""
     return scope.deputies().filter(rated_in(scope.rules))
 
 
 def meetings_ready(scope: Scope) -> bool:
-    """Every deputy of the round is on the agenda of a meeting that is ready."""
+    """Return whether the round is counted, or every rated deputy is on the agenda of a meeting that is ready."""
     ready = AgendaItem.objects.filter(meeting__practice_of=None, meeting__state__in=READY)
     return counted(scope) or not _rated(scope).exclude(pk__in=ready.values("assessment")).exists()
 
 
 def vote_called(scope: Scope) -> bool:
-    """For every deputy a poll was prepared in the meeting; practice does not count."""
+    """Return whether the round is counted, or every rated deputy's meeting has a poll or is closed.
+
+    Practice meetings do not count.
+    """
     places = AgendaItem.objects.filter(assessment__plan=scope.plan, meeting__practice_of=None)
     called = places.filter(~Q(meeting__poll_code="") | Q(meeting__state=MeetingState.CLOSED))
     return counted(scope) or not _rated(scope).exclude(pk__in=called.values("assessment")).exists()
 
 
 def counted(scope: Scope) -> bool:
-    """The certified count was made into a result for every deputy."""
+    """Return whether every rated deputy has a result."""
     return scope.is_counted
 
 
 def somebody_rated(scope: Scope) -> bool:
-    """As `counted`, but not while the list is empty."""
+    """Return whether the round has at least one deputy and is counted."""
     return counted(scope) and scope.deputies().exists()
 
 
@@ -96,16 +99,16 @@ def notified_or_sealed(scope: Scope) -> bool:
     return all_notified(scope) or sealed(scope)
 
 
-# the end of the year
+# -- The end of the year.
 
 
 def commended(scope: Scope) -> bool:
-    """The office has recorded a meeting's choice, even if that was nobody."""
+    """Return whether the office has recorded the choice of outstanding deputies, even if nobody was chosen."""
     return commendation_of(scope.plan.congress_id, scope.plan.year, scope.plan.term_id) is not None
 
 
 def sealed(scope: Scope) -> bool:
-    """A further rating is sealed in the bundle of its review."""
+    """Return whether the plan has a sealed bundle. A repeated rating also counts as sealed if its review is."""
     whose = [scope.plan.pk, scope.plan.copied_from_id] if scope.plan.rates_again else [scope.plan.pk]
     return Bundle.objects.filter(plan__in=whose).exists()
 

@@ -1,4 +1,7 @@
-"""A flow as a process definition: its steps in their order, what each waits for, and which run once in each round."""
+"""Registers the flows, and describes their steps as plain data for `evaluation`, which cannot import viewflow.
+
+A flow is a class in `flows/`. `defines` registers it under the name that plans store in `Plan.process`.
+"""
 
 from collections.abc import Callable
 from functools import cache, partial
@@ -19,7 +22,7 @@ FLOWS: dict[str, Any] = {}  # by `Plan.process`
 
 
 def defines(process: str) -> Callable[[Any], Any]:
-    """Register a flow under the name that plans store."""
+    """Return a class decorator that registers a flow under this name, a value of `Plan.process`."""
 
     def register(definition: Any) -> Any:
         FLOWS[process] = definition
@@ -40,7 +43,7 @@ def steps_in(definition: Any) -> tuple[Step, ...]:
 
 
 def unrecorded(plan: Plan) -> list[Step]:
-    """Return the steps that are done outside the product, and whose day the office has not recorded."""
+    """Return the plan's steps that are done outside the product and whose date the office has not recorded yet."""
     lacking = (step for step in steps_in(flow_of(plan)) if step.is_recorded and step.stage not in plan.on_paper)
     return [step for step in lacking if step.is_in(Scope(plan))]
 
@@ -67,7 +70,7 @@ def _defined(node: Step | Launch, earlier: list[Step | Launch], rules: Rules) ->
         stage=Stage(node.stage).value,
         waits_for=waits_for,
         asks=[kind.name for kind in step.asks] if step else [],
-        # guards know stages: it is the first step of a stage that holds it back
+        # Actions are blocked by stage, not by step, so only a stage's first step can block the stage.
         is_strict=bool(step and not step.early and all(other.stage != node.stage for other in earlier)),
         is_listed=step.is_listed(rules) if step else True,
         is_optional=bool(step and step.offer),

@@ -1,4 +1,4 @@
-"""What deployment sets in motion: a report for everybody, and what last year left open comes along."""
+"""Launches a published plan: opens a report for each deputy, and carries over what last year left open."""
 
 from collections.abc import Sequence
 
@@ -17,8 +17,8 @@ from evaluation.cycle.plan.steps import has_step, steps_of
 from evaluation.cycle.rectification.actions.lists import carry_over_items
 from evaluation.cycle.report.actions import open_reports
 
-AT_ONCE = 100  # deputies; in a larger plan a worker carries the items over
-_KEY = "deploy:"  # of its job, before the plan's number
+AT_ONCE = 100  # in a plan with more deputies than this, a worker carries the items over
+_KEY = "deploy:"  # the job's key is this prefix and the plan's ID
 
 
 def deploy(plan: Plan) -> None:
@@ -33,7 +33,7 @@ def deploy(plan: Plan) -> None:
 
 
 def deploy_newcomers(plan: Plan) -> bool:
-    """Do the same for those who have come onto the list since, and return whether anybody has."""
+    """Launch the plan for deputies who were added after its publication, and return whether there were any."""
     if coming := list(taking_part(plan).filter(report=None)) if has_step(plan, Stage.DRAFTING) else []:
         deploy_some(coming, system_membership(plan.congress))
     return bool(coming)
@@ -44,7 +44,7 @@ def unfinished_deployment(plan: Plan) -> Job | None:
 
 
 def is_deploying() -> Exists:
-    """Over plans."""
+    """Return an annotation for a queryset of plans: whether the plan's launch job is unfinished."""
     return Exists(_unfinished(Concat(Value(_KEY), Cast(OuterRef("pk"), TextField()), output_field=TextField())))
 
 
@@ -53,7 +53,7 @@ def _unfinished(key: str | Concat) -> QuerySet[Job]:
 
 
 def deploy_some(assessments: Sequence[Assessment], system: Membership) -> None:
-    """The same for some deputies of one plan, also for one who comes as a replacement."""
+    """Open reports and carry over open items and opinions for these deputies, who must all belong to one plan."""
     if not assessments:
         return
     stages = {step.stage for step in steps_of(assessments[0].plan)}

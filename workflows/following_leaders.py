@@ -1,4 +1,4 @@
-"""Work stays with a group's leader only while that role is in force. The rules say who is asked instead."""
+"""Reassigns to-dos when a group leader's role begins, ends or lapses. The to-do rules choose the new assignee."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -15,7 +15,8 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Assessment
 from evaluation.work.duty.todos import FIRST
 
-# in the order of the locks. A delegation's draft waits for its next leader, because the office may not read drafts
+# These subjects are listed in lock order. A delegation's draft is not among them: the office may not read drafts, so it
+# waits for the next leader.
 SUBJECTS = ("plan.assessment", "duty.month", "plan.plan")
 OF_A_ROLE = frozenset({"roster.grant_role", "roster.end_role"})
 OF_THE_ROSTER = frozenset(
@@ -36,7 +37,7 @@ OF_THE_ROSTER = frozenset(
 
 
 def on_roster_event(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:
-    """Audit listener. Work goes to the office when a leader's role ends or lapses, and back when it returns."""
+    """Refresh the to-dos of group leaders after a change of roles or of the roster. This receives `event_logged`."""
     is_of_leader = action in OF_A_ROLE and any(getattr(role, "role", "") == Role.GROUP_LEADER for role in targets)
     if is_of_leader or action in OF_THE_ROSTER:
         led = Assessment.objects.filter(reviewer__role=Role.GROUP_LEADER).values("pk")
@@ -46,7 +47,7 @@ def on_roster_event(by: Membership, action: str, targets: Sequence[Model], **_kw
 
 
 def follow_leaders() -> None:
-    """In every sweep: a role also lapses when the last day of a mandate has passed."""
+    """Refresh the to-dos of leaders whose role has lapsed. Every sweep calls this, since a mandate can end by date."""
     asked = Todo.objects.filter(role=Role.GROUP_LEADER, subject_type__in=SUBJECTS)
     if asked.exists():
         leaders = in_force().filter(role=Role.GROUP_LEADER, group__isnull=False)

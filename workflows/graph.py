@@ -1,4 +1,4 @@
-"""What the arrows of a flow say: the order of its nodes, which come before which, and which run once in each round."""
+"""Analyses a flow's graph: the order of its nodes, each node's predecessors, and which nodes run once per round."""
 
 from functools import cache
 from graphlib import TopologicalSorter
@@ -15,7 +15,7 @@ def _sources(node: Node) -> list[Node]:
 
 @cache
 def nodes_in_order(definition: Any) -> tuple[Node, ...]:
-    """Each after those that lead to it; on parallel branches in the usual order of the stages. Raises CycleError."""
+    """Return the nodes in topological order, parallel ones in the usual order of stages. A loop raises CycleError."""
     sorter = TopologicalSorter({node: _sources(node) for node in definition.instance.nodes()})
     sorter.prepare()
     ordered: list[Node] = []
@@ -34,13 +34,13 @@ def _usual_place(node: Node) -> tuple[int, str]:
 
 @cache
 def nodes_before(node: Node) -> frozenset[str]:
-    """The names of all nodes from which arrows lead to this one."""
+    """Return the names of all nodes that precede this one, directly or indirectly."""
     return frozenset(name for source in _sources(node) for name in (source.name, *nodes_before(source)))
 
 
 @cache
 def _open_splits(node: Node) -> tuple[Node, ...]:
-    """The splits whose branches have not met again when the process is at this node, the outermost first."""
+    """Return the splits whose branches are not yet joined at this node, the outermost first."""
     for source in _sources(node):
         splits = _open_splits(source)
         if isinstance(source, flow.Split) or getattr(source, "makes_rounds", False):

@@ -1,4 +1,4 @@
-"""Tells programs and administrators whether the installation works."""
+"""Health checks: for administrators on the status page, and for monitoring programs over HTTP."""
 
 import platform
 import shutil
@@ -36,21 +36,21 @@ from workflows.hooks import COPY_SIGNS
 from workflows.real_data import holds_real_data
 from workflows.sleep_watch import SleepWatch
 
-# -- When the background work and the last backup ran.
+# -- The times of the last sweep and the last backup.
 
 
-NEW_KEY = "backup_key"  # on record from when the key is replaced until the next backup
+NEW_KEY = "backup_key"  # this `LastRun` exists from a change of the backup key until the next backup
 
 
 def record_sweep() -> None:
-    """The background work is alive: called in every sweep."""
+    """Record that background work is running. Every sweep calls this."""
     if abs(time() - last_run(SWEEP)) >= LONGEST_SILENCE:
         record_run(RESUMED)
     record_run(SWEEP)
 
 
 def backed_up(at: datetime | None = None) -> None:
-    """Called after every backup, and after a restore with the time of its backup."""
+    """Record a backup. After a restore, call this with the time of the restored backup."""
     record_run("backup", at)
     LastRun.objects.filter(name=NEW_KEY).delete()
 
@@ -60,31 +60,31 @@ def is_backed_up_since(seconds: float) -> bool:
 
 
 def key_replaced() -> None:
-    """The backups so far need a key that may be lost."""
+    """Record that the backup key was replaced. Earlier backups need the old key, which may be lost."""
     record_run(NEW_KEY)
 
 
 def last_run(what: str) -> float:
-    """When, in seconds since 1970; 0: never."""
+    """Return the Unix time of the named `LastRun`, or 0 if there is none."""
     last = LastRun.objects.filter(name=what).first()
     return last.at.timestamp() if last else 0
 
 
-# -- What is well and what is wrong, in sentences, with what to do about it.
+# -- The checks, each with a message and a remedy.
 
 
-LEAST_FREE = 500 * 1024 * 1024  # bytes: below that an evening's papers may not fit
+LEAST_FREE = 500 * 1024 * 1024  # bytes; with less, the papers of one meeting may not fit
 LONGEST_SILENCE = 180  # seconds; a sweep comes every few seconds
-OLDEST_BACKUP = 8 * 86400  # seconds; one a week, and a day for whoever makes it
+OLDEST_BACKUP = 8 * 86400  # seconds: a weekly backup, and one day of grace
 LONGEST_WAIT = 900  # seconds; the year's papers of a county take some minutes
 STARTED = time()
-SLEEP = SleepWatch()  # the web server starts it
+SLEEP = SleepWatch()  # started by the web server
 FAILED = Q(state__in=(Job.State.FAILED, Job.State.UNCERTAIN))
 
 
 @dataclass(frozen=True, slots=True)
 class HealthCheck:
-    """`now`: what to do about it. `page`: the name of the URL at which it is done."""
+    """The result of one check. `words` is its message, `now` the remedy, and `page` the URL name for the remedy."""
 
     name: str
     well: bool
@@ -94,7 +94,7 @@ class HealthCheck:
 
 
 def health_checks() -> Iterator[HealthCheck]:
-    """What stops all work. Cheap enough for a home page."""
+    """Yield the checks for faults that stop all work. They are fast enough for the home page."""
     free = shutil.disk_usage(settings.DATA_DIR).free
     yield HealthCheck(
         "disk",
@@ -113,9 +113,9 @@ def health_checks() -> Iterator[HealthCheck]:
 
 
 def further_signs(*, may_back_up: bool = False) -> Iterator[HealthCheck]:
-    """What takes longer to find out."""
+    """Yield the slower checks, which the home page does not run."""
     jobs = jobs_now()
-    # what fell due while the computer was off or asleep is not late until there has been time for it
+    # Jobs that fell due while the computer was off or asleep are not late until it has had time to run them.
     waits = min(jobs["oldest"], abs(time() - last_run(RESUMED)), _awake_for()) < LONGEST_WAIT or is_date_in_doubt()
     yield HealthCheck(
         "delays",
@@ -213,7 +213,7 @@ def backup_sign(*, may_save: bool = False) -> HealthCheck:
 
 
 def _who_backs_up() -> str | Promise:
-    """Names only a way that somebody can take."""
+    """Return the advice on who can make a backup in this installation."""
     administered = most_administered()
     if administered == highest_congresses().count():
         return (
@@ -227,13 +227,16 @@ def _who_backs_up() -> str | Promise:
 
 
 def overdue_backup() -> list[HealthCheck]:
-    """For the home page of whoever can save one. Not for made-up data."""
+    """Return the failing backup checks, for the home page of a user who can back up. Demonstration data has none."""
     unwell = [sign for sign in backup_signs(may_save=True) if not sign.well]
     return unwell if unwell and holds_real_data() else []
 
 
 def worth_a_notice() -> list[HealthCheck]:
-    """What is wrong, except for old failures, which stay on record for good, and for backups of made-up data."""
+    """Return the failing checks that administrators should be notified of.
+
+    Jobs that failed more than a day ago are ignored, and so are missing backups of demonstration data.
+    """
     if time() - STARTED < LONGEST_WAIT:  # a laptop that was off at night is still catching up
         return []
     failed_lately = Job.objects.filter(FAILED, finished_at__gt=timezone.now() - timedelta(days=1)).exists()
@@ -244,7 +247,7 @@ def worth_a_notice() -> list[HealthCheck]:
 
 
 def _storage_failure() -> str:
-    """Why a file could not be written, read back and deleted; empty if it could."""
+    """Write, read and delete a test file. Return the error message, or "" if the storage works."""
     content = token_hex(8).encode()
     try:
         name = default_storage.save(f"health/{content.decode()}", ContentFile(content))
@@ -258,19 +261,19 @@ def _storage_failure() -> str:
 
 
 def _silence() -> float:
-    """Seconds since the last sweep. A laptop was off or asleep at night, so there it counts from the end of that."""
-    since_sweep = abs(time() - last_run(SWEEP))  # a sweep in the future was before the clock was set back
+    """Return the seconds since the last sweep. On a laptop, count from its start or wake-up if that was later."""
+    since_sweep = abs(time() - last_run(SWEEP))  # in the future if the clock was set back
     return since_sweep if settings.BEHIND_PROXY else min(since_sweep, abs(time() - STARTED), _awake_for())
 
 
 def _awake_for() -> float:
-    """Seconds since the computer last woke from sleep."""
+    """Return the seconds since the computer last woke from sleep."""
     return abs(time() - SLEEP.woke_at())
 
 
 def jobs_now() -> dict[str, float]:
     waiting = Q(state=Job.State.WAITING, due_at__lte=timezone.now())
-    # a nightly job belongs to no office that could resolve it, and the next night does its work
+    # A failed nightly job stops counting after a day: no office can resolve it, and the next night's job replaces it.
     superseded = Q(congress=None, finished_at__lt=timezone.now() - timedelta(days=1))
     found = Job.objects.aggregate(
         waiting=Count("pk", filter=waiting),
@@ -281,9 +284,9 @@ def jobs_now() -> dict[str, float]:
     return {"waiting": found["waiting"], "oldest": oldest, "failed": found["failed"]}
 
 
-# -- Programs ask `/healthz` (does it answer?), `/readyz` (can it work?) and, on the machine itself, `/metrics`.
+# -- Endpoints for monitoring: `/healthz` (liveness), `/readyz` (readiness) and, from localhost only, `/metrics`.
 #
-# These come before every other middleware: who asks has neither the site's name nor its encryption.
+# They are answered before all other middleware, because probes use neither the site's host name nor HTTPS.
 
 
 LOOPBACK = ("127.0.0.1", "::1")
@@ -291,7 +294,7 @@ LOOPBACK = ("127.0.0.1", "::1")
 
 @cache
 def _migrated() -> bool:
-    """Raises while tables are missing, so that only the good answer is kept."""
+    """Return True, or raise DatabaseError if migrations are missing. Raising keeps a failure out of the cache."""
     if lacks_migrations(connection.alias):
         raise DatabaseError
     return True
@@ -302,7 +305,7 @@ def healthz(_request: HttpRequest) -> HttpResponse:
 
 
 def readyz(_request: HttpRequest) -> HttpResponse:
-    """Whether pages can be answered: 503 takes this machine out of the proxy's turn."""
+    """Answer 200 if this server can serve pages, or 503 so that the proxy stops sending it requests."""
     if damage.is_marked():
         return _plain("the database is damaged", 503)
     try:
@@ -317,7 +320,7 @@ def readyz(_request: HttpRequest) -> HttpResponse:
 
 
 def metrics(request: HttpRequest) -> HttpResponse:
-    """In the format of Prometheus; figures only, and only for a program on this machine."""
+    """Return metrics in Prometheus format. Only direct requests from localhost are answered."""
     if request.META.get("REMOTE_ADDR") not in LOOPBACK or "X-Forwarded-For" in request.headers:
         return _plain("ask on the machine itself", 404)
     figures: dict[str, float] = {
@@ -341,7 +344,7 @@ def metrics(request: HttpRequest) -> HttpResponse:
 
 
 def _errors() -> Path:
-    """One dot for each server error: all processes of a machine append to it, with no lock and no database."""
+    """Return the file whose size counts server errors. Each process appends a byte per error, without any lock."""
     return Path(settings.DATA_DIR) / "server-errors"
 
 

@@ -1,4 +1,4 @@
-"""What the home page and the system status ask of `config`."""
+"""A registry through which `config` adds health checks to the home page and the status page."""
 
 from __future__ import annotations
 
@@ -11,5 +11,5 @@ if TYPE_CHECKING:
 
     from workflows.health import HealthCheck
 
-# How the automatic copies and their second place are doing.
+# Each function returns checks on the automatic backups and on their second location.
 COPY_SIGNS: Registry[Callable[[], Iterable[HealthCheck]]] = Registry()

@@ -1,4 +1,8 @@
-"""Where a plan's process stands. That follows from the rows: each step says whether it is over."""
+"""Keeps a plan's viewflow process in line with the data. Each step tells from the data whether it is complete.
+
+To move forward, the waiting steps that are complete are finished. To move back, the process is deleted and started
+again, and it stops at the first incomplete step.
+"""
 
 from collections.abc import Collection, Iterable, Iterator
 
@@ -26,10 +30,11 @@ WAITING = (STATUS.NEW, STATUS.STARTED)
 def follow(
     plan_id: int, by: Membership | None = None, groups: Collection[int | None] = (), *, of_list: bool = True
 ) -> bool:
-    """Put the process where the rows say, forward or back, and write its to-dos. Return whether it moved.
+    """Move the plan's process forward or back to match the data, and write its to-dos. Return whether it moved.
 
-    `groups`: only the rounds of these were touched. `of_list`: somebody may have come onto the plan's list.
-    The process is locked before the rows are read: of the last two reports accepted at once, one sees the other.
+    If `groups` is given, only the rounds of those groups are checked. `of_list` means that deputies may have been added
+    to the plan. The process is locked before the data is read, so if the last two reports are accepted at the same
+    time, one transaction sees both.
     """
     if (process := cycle_of(Plan(pk=plan_id), lock=True)) is None:
         return False
@@ -41,7 +46,8 @@ def follow(
         return False
     prefetch_related_objects([plan], "steps")
     if of_list and plan.state == PlanState.RUNNING and deploy_newcomers(plan):
-        return follow(plan_id, by, groups, of_list=False)  # opening their reports may have moved it
+        # opening the newcomers' reports may have moved the process, so read it again
+        return follow(plan_id, by, groups, of_list=False)
     if process.status == PROCESS.CANCELED or has_other_steps(plan) or position.is_too_far():
         start_anew(plan)
     elif position.go_on(by):
@@ -53,7 +59,7 @@ def follow(
 
 
 def _stop(plan: Plan, process: Process) -> bool:
-    """Cancel the process of a plan that was cancelled, or is a draft again."""
+    """Cancel the process of a plan that was cancelled or is a draft again. Return whether it was running."""
     runs = process.finished is None
     if runs:
         flow_of(plan).instance.cancel(process)
@@ -63,14 +69,14 @@ def _stop(plan: Plan, process: Process) -> bool:
 
 
 def start_anew(plan: Plan) -> None:
-    """Replace the plan's process by a new one. Each step asks the rows first, so it stops where the work is."""
+    """Replace the plan's process with a new one, which advances by itself to the first incomplete step."""
     cycle_of(plan, lock=True)
     plan = Plan.objects.get(pk=plan.pk)
     forget_cycles(plan)
     StepHold.objects.filter(step__plan=plan).delete()
     if has_changed := has_other_steps(plan):
         write_steps(plan)
-    holds = StepHold.objects.bulk_create(  # each is released when the process comes to its step
+    holds = StepHold.objects.bulk_create(  # each hold is released when the process reaches its step
         StepHold(step=step, round=number)
         for step in PlanStep.objects.filter(plan=plan, is_strict=True)
         for number in _rounds_of(flow_of(plan).instance.node(step.name), plan)
@@ -86,18 +92,18 @@ def _rounds_of(step: Step, plan: Plan) -> list[int]:
 
 
 def waiting(process: Process) -> list[Task]:
-    """Return the steps that wait now."""
+    """Return the tasks of the steps at which the process is waiting."""
     return list(_Position(process).tasks)
 
 
 class _Position:
-    """The waiting steps of a locked process. Only the `touched` rounds are asked; None stands for all."""
+    """The steps at which a locked process is waiting. Only the `touched` rounds are checked; None means all."""
 
     def __init__(self, process: Process, touched: set[int] | None = None) -> None:
         self.process, self.plan, self.touched = process, process.seed, touched
         tasks = list(Task.objects.filter(process=process, status__in=WAITING).order_by("pk"))
         self.tasks = [task for task in tasks if isinstance(task.flow_task, Step)]
-        # what the process does itself, such as opening reports, is an action too
+        # An automatic step, such as opening reports, runs actions that call `follow` again. This flag detects that.
         self.is_half_way = any(isinstance(task.flow_task, flow.Function) for task in tasks)
         self._scopes: dict[int, Scope] = {}
 
@@ -111,7 +117,7 @@ class _Position:
         return step.is_in(self._scope(number)) and not step.is_over(self._scope(number))
 
     def _has_passed(self, step: Step, number: int) -> bool:
-        """Whether nothing waits at the step or before it, in this round."""
+        """Return whether this round has no waiting task at the step or before it."""
         return not any(
             task.flow_task.name in {step.name, *nodes_before(step)}
             and (round_of(task) == number or not (runs_in_rounds(step) and runs_in_rounds(task.flow_task)))
@@ -119,7 +125,10 @@ class _Position:
         )
 
     def is_too_far(self) -> bool:
-        """Whether a round is gone, or a step behind is not over: something was taken back, or somebody has come."""
+        """Return whether the process must move back, because a round is gone or a passed step is incomplete again.
+
+        That happens when an action is undone or a deputy is added.
+        """
         present = rounds(self.plan)
         touched = list(filter(self._is_touched, present))
         return any(runs_in_rounds(task.flow_task) and round_of(task) not in present for task in self.tasks) or any(
@@ -129,7 +138,10 @@ class _Position:
         )
 
     def go_on(self, by: Membership | None) -> bool:
-        """Complete the waiting steps that are over; each that follows passes by itself if it is over too."""
+        """Finish the waiting steps that are complete, and any complete ones after them.
+
+        Return whether there were any.
+        """
         asked = [task for task in self.tasks if self._is_touched(round_of(task))]
         over = [task for task in asked if not self._is_open(task.flow_task, round_of(task))]
         for task in over:
@@ -138,7 +150,7 @@ class _Position:
         return bool(over)
 
     def todos(self) -> Iterator[Todo]:
-        """Yield what the waiting steps, and those beside them, ask for once in a round."""
+        """Yield the to-dos of the waiting steps, and of the steps that may be done `beside` them."""
         names, year = {task.flow_task.name for task in self.tasks}, self._scope(EVERYBODY)
         for task in self.tasks:
             if self._is_touched(round_of(task)) and not task.flow_task.is_recorded:
@@ -159,5 +171,5 @@ def _of_plans(plans: Iterable[Plan]) -> Iterator[Todo]:
         yield from _Position(process).todos()
 
 
-# the plan itself is locked first by its own actions: to lock it here, last, would close a circle
+# Actions lock the plan before the process. Locking the plan here, after the process, could deadlock.
 todos.derive(Plan, todos.Subject(Plan.objects.all, _of_plans, lock=False, reminders=plan_reminders))

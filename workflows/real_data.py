@@ -1,4 +1,4 @@
-"""Whether an installation holds anything that would be missed. The demonstration does once somebody works in it."""
+"""Tells whether an installation holds real data. A demonstration does once somebody enters their own."""
 
 from typing import Any
 
@@ -10,12 +10,13 @@ from evaluation.base.roster.models import Deputy, RosterImport, TableImport, Vot
 from evaluation.cycle.plan.models import Plan
 
 LAST_ROW = "last row"
-# real work begins with one of these; to try the made-up offices adds none
+# Real work begins by adding one of these rows. Merely trying the demonstration adds none.
 ENTERED: dict[str, QuerySet[Any]] = {
     "deputy": Deputy.objects.all(),
     "voter": VoterRep.objects.all(),
     "plan": Plan.objects.all(),
-    "table": TableImport.objects.exclude(kind=RosterImport.KIND),  # a roster counts by the people whom it adds
+    # A roster import is detected by the deputies or voters that it adds.
+    "table": TableImport.objects.exclude(kind=RosterImport.KIND),
 }
 
 
@@ -28,7 +29,10 @@ def _last_made_up_rows() -> dict[str, int]:
 
 
 def note_end_of_made_up_rows() -> None:
-    """Call it when the demonstration is complete. Only the first call counts."""
+    """Record the highest IDs in the finished demonstration, so that later rows count as real.
+
+    Further calls do nothing.
+    """
     if not _last_made_up_rows():
         for name, last in _last_rows().items():
             note_made_up(LAST_ROW, name, str(last))

@@ -1,4 +1,4 @@
-"""Notices that the computer has slept: between two ticks of a thread, much more time has passed than usual."""
+"""Detects that the computer has slept, by a long gap between two ticks of a background thread."""
 
 from threading import Thread
 from time import sleep, time

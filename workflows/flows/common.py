@@ -11,7 +11,7 @@ LOCK = lock.SelectForUpdateLock(nowait=False)
 
 
 def asked(predicate: Callable[[Scope], bool]) -> Callable[[Activation], bool]:
-    """Adapt a Scope predicate for a gateway."""
+    """Turn a condition on a `Scope` into a condition on an activation, as viewflow's gateways expect."""
 
     def condition(activation: Activation) -> bool:
         return predicate(scope_of(activation))
@@ -20,5 +20,5 @@ def asked(predicate: Callable[[Scope], bool]) -> Callable[[Activation], bool]:
 
 
 def has(step: str) -> Callable[[Activation], bool]:
-    """For a gateway: whether the plan has the step of this name."""
+    """Return a gateway condition that is true if the plan has the step of this name."""
     return asked(lambda scope: step in scope.steps)

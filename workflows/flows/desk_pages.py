@@ -1,4 +1,4 @@
-"""Where the office does the steps of a year for all deputies at once, and from when on each page has something."""
+"""Declares the pages on which the office does a step for all deputies at once, and when each page is linked."""
 
 from operator import itemgetter
 
@@ -12,7 +12,10 @@ from workflows.nodes import DeskPage
 
 
 def paper(kind: str, figure: str, key: str = "") -> DeskPage:
-    """Link to a paper once the year's `figure` is not 0: by its `key`, or to those of its kind about each deputy."""
+    """Return a link to a paper, which is shown once the year's count `figure` is not 0.
+
+    With `key` it leads to that one paper; without, to the list of all papers of this kind.
+    """
     return DeskPage(KINDS[kind].name, "paper" if key else "papers_of_kind", opens=itemgetter(figure), key=key or kind)
 
 
@@ -43,7 +46,7 @@ MEASURES = DeskPage(
 COMMEND = DeskPage(
     _("Choose outstanding deputies"), "commend_in_plan", opens=lambda year: year["in_force"] and year["graded"]
 )
-# the archive holds the report upward, and neither waits until the measures are carried out
+# The report to the higher level comes before sealing, because the archive contains it. Neither waits for the measures.
 UPWARD = DeskPage(_("Report to higher level"), "report_upward", opens=itemgetter("to_report"))
 SEALING = DeskPage(_("Seal year"), "seal_bundle", delay=1, opens=itemgetter("to_seal"))
 ARCHIVE = DeskPage(_("Archive"), "archive", opens=lambda year: not year["to_seal"])

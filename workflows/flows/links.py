@@ -1,4 +1,4 @@
-"""Where an optional step is done for one subject: the words of a link, and its address."""
+"""Builds the links, as (text, URL), to the pages where an optional step is done for one person."""
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -8,7 +8,7 @@ from evaluation.cycle.result.queries import has_letter
 
 
 def feedback_letter(about: Assessment) -> tuple[str, str]:
-    """A result that is to be announced has no letter until then."""
+    """Return a link to the feedback letter, or to the result if there is no letter yet because it is not announced."""
     name = {"name": about.subject.name}
     if not has_letter(about.result):
         return _("%(name)s: tell the result first") % name, reverse("result", args=[about.code])

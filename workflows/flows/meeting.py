@@ -1,4 +1,4 @@
-"""A single meeting: prepare, hold and count, announce or tell. What may follow is there when the office asks for it."""
+"""The process of a single meeting: prepare it, count the votes, give the results. All later steps are optional."""
 
 from django.utils.translation import gettext_lazy as _
 from viewflow import this
@@ -37,7 +37,7 @@ class SingleMeetingFlow(flow.Flow):
         over=conditions.meetings_ready,
     ).Next(this.count)
 
-    # by phone or on paper: a recorded tally ends it like a certified vote
+    # The vote may be by phone or on paper. A recorded tally completes the step just as a certified vote does.
     count = Step(
         _("Hold the meeting and count the votes"),
         stage=Stage.MEETING,
@@ -57,7 +57,7 @@ class SingleMeetingFlow(flow.Flow):
         .Next(this.report_upward)
     )
 
-    # -- the office is not chased for either, unless it has asked for a step that needs the deputies to know
+    # -- Giving the results. The office gets a to-do only if it added a later step that needs the deputies to know.
     announce = Step(
         _("Record that the results were announced"),
         stage=Stage.MEETING,
@@ -75,7 +75,7 @@ class SingleMeetingFlow(flow.Flow):
         over=conditions.notified_or_sealed,
     ).Next(this.all_done)
 
-    # -- one button each
+    # -- Optional steps. The office adds each with a button.
     feedback = Step(
         _("Give results and handle objections"),
         stage=Stage.FEEDBACK,
@@ -126,7 +126,7 @@ class SingleMeetingFlow(flow.Flow):
     end = flow.End().Annotation(title=_("End"))
 
     def finish_if_final(self, activation: Activation) -> None:
-        """Until it is sealed and reported the plan stays open: taking another step starts the process anew."""
+        """Finish the plan only if it is sealed and reported. Otherwise it stays open, so that steps can be added."""
         scope = scope_of(activation)
         if conditions.sealed(scope) and conditions.reported_upward(scope):
             finish_plan(plan=scope.plan, by=system_membership(scope.plan.congress))

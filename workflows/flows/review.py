@@ -1,6 +1,6 @@
-"""工作评议: departments, officials or reports, from the investigation to a rating that is passed.
+"""The process of a work review (工作评议) of departments, officials or reports, from investigation to a passing rating.
 
-A further rating is a single meeting under the same rules (`review/ratings.py`); this process waits for it.
+A repeated rating is a single meeting under the same rules (see `review/ratings.py`). This process waits for it.
 """
 
 from functools import partial
@@ -54,12 +54,12 @@ class ReviewFlow(flow.Flow):
 
     prepare = flow.Split().Annotation(title=_("Prepare")).Next(this.inquiry).Next(this.opinions).Next(this.drafting)
 
-    # -- 监督法 13 and 14
+    # -- Investigation and opinions: Supervision Law (监督法), articles 13 and 14.
     inquiry = _early(review.INVESTIGATE.title, stage=Stage.INVESTIGATION, asks=[review.INVESTIGATE]).Next(this.heard)
 
     opinions = _early(review.PASS_ON.title, stage=Stage.OPINIONS, asks=[review.PASS_ON]).Next(this.heard)
 
-    # -- 监督法 15: the draft 20 days before the meeting, the final text 10, to the members 7
+    # -- Article 15: the draft is due 20 days before the meeting and the final text 10; members get it 7 days before.
     drafting = _early(_("Draft the reports"), stage=Stage.DRAFTING, asks=[report.DRAFT, report.REVISE]).Next(
         this.revision
     )
@@ -94,7 +94,7 @@ class ReviewFlow(flow.Flow):
         on_paper=_("Record that the results were announced"),
     ).Next(this.letter)
 
-    # -- 监督法 17: 评议意见 as an official letter, rectification, and the report on it
+    # -- Article 17: the review's opinions (评议意见) go out as an official letter. Rectification and its report follow.
     letter = _early(
         review.DELIVER.title,
         stage=Stage.FEEDBACK,
@@ -104,7 +104,7 @@ class ReviewFlow(flow.Flow):
     rectification = _early(
         _("Rectification: plan, carry out, sign off, close lists"),
         stage=Stage.RECTIFICATION,
-        when=conditions.names(Stage.RECTIFICATION),  # not after a 票决
+        when=conditions.names(Stage.RECTIFICATION),  # a bare vote (票决) has no rectification
         asks=rectification.KINDS,
         over=lambda scope: not rectification.holds_up(scope.deputies()),
     ).Next(this.again)
@@ -117,7 +117,7 @@ class ReviewFlow(flow.Flow):
         over=nobody_is_rated_again,
     ).Next(this.archive)
 
-    # -- like a year it does not wait for rectification; it does for further ratings (`review/sealing.py`)
+    # -- Archiving does not wait for rectification, but it does wait for repeated ratings (`review/sealing.py`).
     archive = Step(
         _("Archive the review"),
         stage=Stage.ARCHIVE,

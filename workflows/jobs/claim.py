@@ -1,7 +1,8 @@
-"""Job state changes. Each is a conditional UPDATE whose row count shows whether the worker still holds the job.
+"""Changes the state of a job. Each change is a conditional UPDATE, which does nothing if the worker lost the job.
 
-`attempts` is a fencing token, incremented on each claim: a worker whose lease has expired cannot finish a job that
-another worker has taken over. Leases go by the database's clock: a machine that is ahead would declare all others dead.
+`attempts` is a fencing token that is incremented on each claim. So a worker whose lease has expired cannot finish a job
+that another worker has taken over. Leases use the database clock; otherwise a server whose clock is ahead would declare
+all other workers dead.
 """
 
 from datetime import timedelta
@@ -19,17 +20,17 @@ LONGEST_WAIT = timedelta(hours=1)
 
 
 def lease() -> timedelta:
-    """How long a claim lasts without a heartbeat."""
+    """Return how long a claim lasts without a heartbeat."""
     return timedelta(seconds=settings.JOB_LEASE_SECONDS)
 
 
 def backoff(attempts: int) -> timedelta:
-    """The wait after the n-th failed attempt: 10 s, 40 s, 160 s, … up to an hour."""
+    """Return the delay after this many failed attempts: 10 s, 40 s, 160 s, … up to an hour."""
     return timedelta(seconds=min(10 * 4 ** (attempts - 1), LONGEST_WAIT.total_seconds()))
 
 
 def not_held(clock: Clock) -> QuerySet[Job]:
-    """While the date is in doubt, only jobs that were asked for since the jump run. Those planned before it wait."""
+    """Return the jobs that may run. While the date is in doubt, jobs that were scheduled before the jump must wait."""
     doubted_from = clock.doubted_from
     return Job.objects.filter(due_at__gt=doubted_from) if doubted_from else Job.objects.all()
 
@@ -39,7 +40,7 @@ def due() -> QuerySet[Job]:
 
 
 def claim(job_id: int) -> Job | None:
-    """Take a waiting job that is due; None when somebody else has it, or it is not due."""
+    """Claim a waiting job and return it. Return None if another worker has it or it is not due."""
     if not due().filter(pk=job_id).update(state=State.CLAIMED, claimed_at=Now(), attempts=F("attempts") + 1):
         return None
     return Job.objects.get(pk=job_id)
@@ -50,27 +51,27 @@ def _claimed(job: Job) -> QuerySet[Job]:
 
 
 def abandoned() -> QuerySet[Job]:
-    """Claims without a heartbeat for longer than the lease."""
+    """Return the claimed jobs whose lease has expired."""
     return not_held(read_clock()).filter(state=State.CLAIMED, claimed_at__lt=Now() - lease())
 
 
 def renew(job: Job) -> bool:
-    """Send a heartbeat; False when the claim is lost."""
+    """Renew the lease. Return False if the claim is lost."""
     return bool(_claimed(job).update(claimed_at=Now()))
 
 
 def report(job: Job, done: int, of: int) -> bool:
-    """Save progress and renew the claim; False if the claim is lost."""
+    """Save the progress and renew the lease. Return False if the claim is lost."""
     return bool(_claimed(job).update(done=done, of=of, claimed_at=Now()))
 
 
 def finish(job: Job) -> bool:
-    """Mark as done; False when the claim is lost: then the caller rolls back."""
+    """Mark the job as done. Return False if the claim is lost; the caller must then roll back."""
     return bool(_claimed(job).update(state=State.DONE, finished_at=timezone.now(), error=""))
 
 
 def retry_later(job: Job, error: str, wait: timedelta | None = None) -> bool:
-    """Requeue the job with backoff, or for after `wait`."""
+    """Requeue the job to run after `wait`, or after the usual backoff."""
     later = timezone.now() + (wait or backoff(job.attempts))
     return bool(_claimed(job).update(state=State.WAITING, claimed_at=None, due_at=later, error=error))
 

@@ -1,4 +1,4 @@
-"""Which function runs which kind of job."""
+"""Maps each kind of job to its runner, the function that does the work."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -56,10 +56,10 @@ def runner(
 
 
 def find(kind: str) -> Runner | None:
-    """The runner registered for this kind, or None."""
+    """Return the runner registered for this kind, or None."""
     return _runners.get(kind)
 
 
 def kinds(queue: str) -> list[str]:
-    """The kinds that wait in this queue."""
+    """Return the kinds of job that use this queue."""
     return sorted(known.kind for known in _runners.values() if known.queue == queue)

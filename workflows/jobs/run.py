@@ -29,11 +29,11 @@ INTERRUPTED = gettext_noop(
 
 
 class ClaimLost(Exception):  # noqa: N818 - not a fault: somebody else took over
-    """The lease ran out and another worker has the job; what was done here is rolled back."""
+    """The lease expired and another worker has the job. Raising this rolls back the current transaction."""
 
 
 def run(job_id: int) -> bool:
-    """Claim and run one job; False if it could not be claimed. Catches the runner's exceptions."""
+    """Claim and run one job, and record any error on it. Return False if the job could not be claimed."""
     job = claim.claim(job_id)
     if job is None:
         return False
@@ -53,7 +53,7 @@ def run(job_id: int) -> bool:
         logger.exception("job %s (%s) failed, attempt %s", job.pk, job.kind, job.attempts)
         if known.style is Style.EXTERNAL:
             claim.mark_uncertain(job, INTERRUPTED)
-        elif is_disk_full(error):  # however long it takes to free some space
+        elif is_disk_full(error):  # retry without limit until there is space
             claim.retry_later(job, DISK_FULL)
         else:
             _again(known, job, TRIED_AGAIN if job.attempts < known.attempts else PROGRAM_ERROR)
@@ -82,7 +82,7 @@ def _end(job: Job, ending: Ending | None) -> None:
 def _not_sent(known: Runner, job: Job, answer: NotSent) -> None:
     logger.warning("job %s (%s) was not sent: %s", job.pk, job.kind, answer.reason)
     error = printable(f"{NOT_SENT}\n{answer.reason}").strip()
-    if answer.wait:  # a rate limit ends by itself, however often it is met
+    if answer.wait:  # a rate limit passes, so retry without limit
         claim.retry_later(job, error, answer.wait)
     elif answer.for_good:
         claim.fail(job, error)

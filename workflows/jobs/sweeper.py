@@ -1,6 +1,6 @@
-"""Called every few seconds by Celery beat: queues jobs that are due and releases those of dead workers.
+"""The sweeper, which Celery beat calls every few seconds. It queues due jobs and releases those of dead workers.
 
-All scheduled work begins here, so this is where it waits while the computer's date is in doubt.
+All scheduled work starts here, so this is also where it is paused while the computer's date is in doubt.
 """
 
 import logging
@@ -20,7 +20,7 @@ from workflows.jobs.run import INTERRUPTED, PROGRAM_ERROR
 
 logger = logging.getLogger(__name__)
 AT_ONCE = 500  # jobs per queue per sweep
-CLOCKS_DIFFER = timedelta(minutes=1)  # on two machines, without anything being wrong
+CLOCKS_DIFFER = timedelta(minutes=1)  # the normal difference between the clocks of two servers
 
 _functions: list[Callable[[], object]] = []
 _on_any_date: set[Callable[[], object]] = set()
@@ -29,7 +29,7 @@ _on_any_date: set[Callable[[], object]] = set()
 def on_sweep(function: Callable[[], object], *, on_any_date: bool = False) -> Callable[[], object]:
     """Register a quick function to be called in every sweep, except while the date is in doubt.
 
-    `on_any_date`: a wrong date cannot make it do harm, so it never waits.
+    Pass `on_any_date=True` if a wrong date cannot make the function do harm. It is then always called.
     """
     if on_any_date:
         _on_any_date.add(function)
@@ -57,9 +57,10 @@ def sweep(wake_workers: Callable[[Sequence[Job]], object]) -> None:
 
 
 def follow_clock_set_back() -> None:
-    """Jobs that were due, or waiting for another attempt, do not wait until the clock shows that time again.
+    """Reschedule jobs if the clock was set back since the last sweep.
 
-    The installation's own jobs have their day in their key. Those of days that come again are deleted, to run again.
+    Jobs that were due or awaiting a retry become due now. System jobs have their date in their key, so finished ones
+    from the repeated days are deleted to let them run again.
     """
     now = timezone.now()
     if before := LastRun.objects.filter(name=SWEEP, at__gt=now + CLOCKS_DIFFER).first():
@@ -82,5 +83,5 @@ def _release(job: Job) -> bool:
     if known is not None and known.style is Style.EXTERNAL:
         return claim.mark_uncertain(job, INTERRUPTED)
     if known is not None and job.attempts >= known.attempts:
-        return claim.fail(job, PROGRAM_ERROR)  # it seems to kill its workers
+        return claim.fail(job, PROGRAM_ERROR)  # the job itself probably crashes the worker
     return claim.release(job)

@@ -25,9 +25,10 @@ _woken: SimpleQueue[Sequence[Job]] = SimpleQueue()
 
 @shared_task(name="jobs.run")
 def run_jobs(ids: Sequence[int], queue: str) -> None:
-    """Run the first job that still waits, and requeue the rest for a free worker.
+    """Run the first of these jobs that is still due, and requeue the rest for a free worker.
 
-    While workers are down, every sweep sends the same jobs again. These messages end here once the jobs are done.
+    While workers are down, every sweep sends the same IDs again. Those duplicate messages do nothing once the jobs are
+    done.
     """
     if damage.is_marked():
         return
@@ -52,7 +53,7 @@ def wake_workers(jobs: Sequence[Job], **_kwargs: object) -> None:
 
 @cache
 def _messenger() -> Thread:
-    """The thread of this process that talks to the broker."""
+    """Start this process's thread for sending messages to the broker. The cache ensures that it starts only once."""
     thread = Thread(target=_send_woken, name="messages to workers", daemon=True)
     thread.start()
     return thread

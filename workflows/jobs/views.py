@@ -1,4 +1,4 @@
-"""The Excel file of a long list: how far it is, and the file itself, for whoever asked for it."""
+"""The views for a background export: its progress and its file. Only the user who requested it can open them."""
 
 from django.core.files.storage import default_storage
 from django.http import FileResponse, Http404, HttpResponse
@@ -13,7 +13,7 @@ from evaluation.base.roster.requests import MemberRequest
 @require_safe
 def list_file(request: MemberRequest, number: int) -> HttpResponse:
     job = _job(request, number)
-    if request.htmx and job.state == Job.State.DONE:  # the whole page offers the file
+    if request.htmx and job.state == Job.State.DONE:  # reload, since the full page has the download link
         return HttpResponse(headers={"HX-Refresh": "true"})
     return render(request, "lists/progress.html" if request.htmx else "lists/list_file.html", {"job": job})
 

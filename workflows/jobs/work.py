@@ -21,7 +21,7 @@ PROGRESS_EVERY = 0.5  # minimum seconds between progress writes
 
 @dataclass
 class Work:
-    """One claimed job: its facts, and its progress."""
+    """A claimed job as its runner sees it, with the job's parameters and a way to report progress."""
 
     job: Job
     _reported_at: float = field(default=0.0, init=False)
@@ -39,7 +39,7 @@ class Work:
 
 
 def for_each(rows: Sequence[M], step: Callable[[M], object], work: Work | None = None) -> None:
-    """Do the step for all rows, even if some fail; then raise the last error, so that the job is tried again."""
+    """Call `step` for every row, even if some calls fail. Then raise the last error, so that the job is retried."""
     failure = None
     for done, row in enumerate(rows, 1):
         try:
@@ -66,7 +66,7 @@ def heartbeat(job: Job) -> Iterator[None]:
             except DatabaseError:  # the next heartbeat may succeed; without one the job would run twice
                 logger.exception("no heartbeat of job %s", job.pk)
             finally:
-                connection.close()  # the thread's own
+                connection.close()  # each thread has its own database connection
 
     thread = threading.Thread(target=renew, name=f"job-{job.pk}", daemon=True)
     thread.start()

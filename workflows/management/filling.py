@@ -1,4 +1,4 @@
-"""Makes the demonstration in its data folder part by part, so that it can be stopped and go on at the next start."""
+"""Builds the demonstration in parts, so that the work can be stopped and resumed at the next start."""
 
 import signal
 from collections.abc import Collection, Iterator
@@ -27,9 +27,9 @@ UNDER_WAY = "The demonstration is being made already. Wait a minute or two.\n演
 
 
 def fill(out: Path, on_progress: OnProgress, *, there: Collection[str], only_first: bool) -> None:
-    """Make what is left, or only as much as the first town needs. Raises SystemExit if it is asked to stop.
+    """Build the remaining parts, or with `only_first` stop after the first town. A stop signal raises SystemExit.
 
-    A part that failed or was killed is not tried again: its office stays as far as it has come.
+    A part that failed or was killed is not retried. Its office stays in the state that it had reached.
     """
     with _alone(), _asked_to_stop() as stopping, _noting_what_is_made():
         reached = (there and demonstration.progress()) or _from_the_beginning(there)
@@ -46,7 +46,7 @@ def fill(out: Path, on_progress: OnProgress, *, there: Collection[str], only_fir
                 raise SystemExit(1)
             part, rest = by_key.get(reached.left[0]), replace(reached, left=reached.left[1:], since="")
             save_progress(rest)
-            if part is not None:  # another release may have begun it
+            if part is not None:  # None if another release saved a part that this one lacks
                 since = datetime.fromisoformat(reached.since) if reached.since else None
                 make_part(part, out, PASSWORD, between_todos, since)
                 if only_first and part.office.code == FIRST_TOWN:
@@ -74,7 +74,10 @@ def _alone() -> Iterator[None]:
 
 @contextmanager
 def _asked_to_stop() -> Iterator[Event]:
-    """Ctrl-C waits for the end of a to-do: a meeting cannot go on once its officers' PINs are lost."""
+    """Turn stop signals into an event, so that the current to-do can finish.
+
+    A meeting that is interrupted halfway cannot be resumed, because its officers' PINs are lost.
+    """
     stopping = Event()
     before = {number: signal.signal(number, lambda *_facts: stopping.set()) for number in STOP_SIGNALS}
     try:
@@ -86,7 +89,7 @@ def _asked_to_stop() -> Iterator[Event]:
 
 @contextmanager
 def _noting_what_is_made() -> Iterator[None]:
-    """Only what this process makes: a visitor may add real accounts meanwhile."""
+    """Mark the users and offices that this process creates as fictitious. Visitors may add real ones meanwhile."""
 
     def note(instance: object, *, created: bool, **_facts: Any) -> None:
         if created and isinstance(instance, User):

@@ -1,4 +1,4 @@
-"""After an upgrade the steps of plans and the stored to-dos follow the new version, without anybody acting."""
+"""Brings the steps of existing plans and the stored to-dos up to date after an upgrade."""
 
 from collections.abc import Sequence
 from typing import Any, TextIO
@@ -21,13 +21,16 @@ REPORT_EVERY = 100  # plans; a city's ten years take some minutes
 
 
 def refresh_todos(*, using: str, plan: Sequence[object] = (), stdout: TextIO | None = None, **_signal: Any) -> None:
-    """post_migrate handler. The rules read today's models, so it waits until every migration is applied."""
+    """Rewrite the steps and to-dos of all plans. This receives `post_migrate`.
+
+    It does nothing until all migrations are applied, because the to-do rules use the current models.
+    """
     if using != DEFAULT_DB_ALIAS or not (plan or _without_process()):
         return
     if lacks_migrations(using):
         return
     for congress in Congress.objects.all():
-        mark_namesakes(congress)  # earlier releases kept no marks, or none for each term
+        mark_namesakes(congress)  # earlier releases did not store namesakes' marks for each term
     years = Plan.objects.all()
     for number, year in enumerate(years, 1):
         if stdout and number % REPORT_EVERY == 0:
@@ -47,7 +50,7 @@ def refresh_todos(*, using: str, plan: Sequence[object] = (), stdout: TextIO | N
 
 
 def _without_process() -> list[int]:
-    """Years under way that were converted from the first release, whose processes had other steps."""
+    """Return the IDs of active plans that have no process, as is the case after conversion from the first release."""
     if not {"plan_plan", "viewflow_process"} <= set(connection.introspection.table_names()):
         return []
     seeds = Process.objects.filter(seed_object_id__isnull=False).values("seed_object_id")

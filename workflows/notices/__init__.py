@@ -1,1 +1,1 @@
-"""Notices on their way outside: e-mail, the robots of work groups, and the list of calls for everybody else."""
+"""Shows notices and delivers them: by e-mail, through group chat bots, or by a list of people to telephone."""

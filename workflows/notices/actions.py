@@ -1,4 +1,4 @@
-"""Actions on notices: a call made, stuck work decided about, robots named."""
+"""Actions for the call list, for stuck (failed or uncertain) jobs, and for group chat bots."""
 
 from django.utils import timezone
 from django.utils.formats import date_format
@@ -23,7 +23,7 @@ from workflows.notices.transitions import (
 
 @action(MAKE_CALL)
 def make_call(*, call: Call, by: Membership) -> Logged[Call]:
-    """Tick a call off. Raises AlreadyCalled when somebody else did."""
+    """Mark the call as made. Raise AlreadyCalled if it is marked already."""
     if call.made_at is not None:
         raise AlreadyCalled(when=date_format(timezone.localtime(call.made_at), "DATETIME_FORMAT"))
     call.made_at, call.made_by = timezone.now(), by
@@ -40,9 +40,9 @@ def take_back_call(*, call: Call, by: Membership) -> Logged[Call]:
 
 @action(SEND_AGAIN)
 def send_again(*, job: Job, by: Membership) -> Logged[Job]:
-    """Let stuck work be tried once more, after somebody made sure that it did not arrive.
+    """Retry a stuck job, after somebody has checked that its message did not arrive.
 
-    `attempts` is not set back: it is the fence against a worker that has slept through its claim.
+    `attempts` is not reset, because it is the fencing token that locks out a worker whose lease has expired.
     """
     job.state, job.finished_at = Job.State.WAITING, None
     _decided(job)
@@ -52,7 +52,7 @@ def send_again(*, job: Job, by: Membership) -> Logged[Job]:
 
 @action(RESOLVE_JOB)
 def resolve_job(*, job: Job, by: Membership) -> Logged[Job]:
-    """Take stuck work as done: it arrived after all, or was done in another way."""
+    """Mark a stuck job as done, because its message arrived after all or the work was done another way."""
     job.facts[RESOLVED_FROM] = job.state
     job.state, job.finished_at = Job.State.DONE, timezone.now()
     _decided(job)
@@ -61,7 +61,7 @@ def resolve_job(*, job: Job, by: Membership) -> Logged[Job]:
 
 @action(REOPEN_JOB)
 def reopen_job(*, job: Job, by: Membership) -> Logged[Job]:
-    """Work that was taken as done by mistake is stuck again."""
+    """Undo `resolve_job`: return the job to its failed or uncertain state."""
     job.state = job.facts.pop(RESOLVED_FROM)
     _decided(job)
     return Logged(job, {"kind": job.kind})
@@ -74,7 +74,7 @@ def _decided(job: Job) -> None:
 
 @action(ADD_CHAT)
 def add_group_chat(*, congress: Congress, name: str, address: str, by: Membership) -> Logged[GroupChat]:
-    """Let a group's robot repeat reminders. Raises UnknownRobot."""
+    """Add a group chat bot that posts reminders. Raise UnknownRobot if the address is not a supported bot's."""
     if group_chat.robot(address.strip()) is None:
         raise UnknownRobot
     chat = GroupChat.objects.create(congress=congress, name=name.strip(), address=address.strip())
@@ -83,7 +83,7 @@ def add_group_chat(*, congress: Congress, name: str, address: str, by: Membershi
 
 @action(END_CHAT)
 def end_group_chat(*, chat: GroupChat, by: Membership) -> Logged[GroupChat]:
-    """The robot speaks no more; its address is forgotten."""
+    """Deactivate the bot and erase its address."""
     chat.is_active, chat.address = False, ""
     chat.save(update_fields=["is_active", "address"])
     return Logged(chat, {"name": chat.name})

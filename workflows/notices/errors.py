@@ -1,4 +1,4 @@
-"""What is refused here, each worded once."""
+"""The refusals for calls, stuck jobs, group chat bots and test messages."""
 
 from django.utils.translation import gettext_lazy as _
 

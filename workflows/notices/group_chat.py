@@ -1,4 +1,4 @@
-"""One message to the robot of a work group: WeCom, DingTalk, Feishu (or a gateway of the office's own)."""
+"""Sends a message to a group chat bot: WeCom, DingTalk, Feishu, or the office's own gateway."""
 
 import re
 import socket
@@ -21,12 +21,12 @@ TOKEN_AND_SECRET = re.compile(r"([\w-]+)/?(?:[?&]secret=([\w-]+))?", re.ASCII)
 
 
 def with_secret(address: str, secret: str) -> str:
-    """The address as it is stored."""
+    """Return the address with the signing secret appended, which is the form that is stored."""
     return f"{address}{'&' if '?' in address else '?'}secret={secret}" if secret else address
 
 
 def robot(address: str) -> Any:
-    """The robot behind an address as its service shows it (https://…) or as apprise writes it; None if unknown."""
+    """Return the bot for a webhook URL or an Apprise URL, or None if the service is not supported."""
     for service, beginning in ADDRESSES.items():
         if address.startswith(beginning) and (match := TOKEN_AND_SECRET.fullmatch(address.removeprefix(beginning))):
             token, secret = match.groups("")
@@ -42,7 +42,7 @@ def robot(address: str) -> Any:
 
 
 def is_gateway(address: str) -> bool:
-    """Of its answer only the HTTP status is read."""
+    """Return whether the address is the office's own gateway, which reports nothing but an HTTP status."""
     return not isinstance(robot(address), Robot)
 
 
@@ -52,7 +52,10 @@ def _kind(found: Any) -> str:
 
 
 def send(address: str, text: str, facts: Mapping[str, Any], link: str) -> None:
-    """Send the sentence in Chinese. Raises NotSent if it was refused or not reached, NotConfirmed without an answer."""
+    """Send the message in the site's default language.
+
+    Raise NotSent if the bot refused it or could not be reached, and NotConfirmed if the outcome is unknown.
+    """
     receiver = robot(address)
     if receiver is None:
         raise NotSent(for_good=True)
@@ -69,7 +72,7 @@ def send(address: str, text: str, facts: Mapping[str, Any], link: str) -> None:
 
 
 def answers(found: Any) -> bool:
-    """Whether the robot's host takes a connection. Nothing is sent."""
+    """Return whether the gateway's host accepts a TCP connection. Nothing is sent."""
     url = urlsplit(getattr(found, "notify_url", "") or "")
     secure = url.scheme == "https" if url.hostname else bool(found.secure)
     host, port = (url.hostname, url.port) if url.hostname else (found.host, found.port)

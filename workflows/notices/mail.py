@@ -1,4 +1,4 @@
-"""One notice as an e-mail."""
+"""Builds and sends the e-mail for a notice."""
 
 import logging
 import smtplib
@@ -23,12 +23,12 @@ PERMANENT = 500
 
 
 def can_send() -> bool:
-    """Whether this installation was given a mail server (EMAIL_URL)."""
+    """Return whether a mail server is configured (EMAIL_URL)."""
     return bool(settings.MAIL_LEAVES)
 
 
 def message(notice: Notice, address: str) -> EmailMultiAlternatives:
-    """The mail in its reader's language, as text and as a letter. The same notice always has the same Message-ID."""
+    """Build the e-mail in the recipient's language, as text and HTML. A notice always gets the same Message-ID."""
     with override(notice.user.language):
         text = printable(texts_of([notice], roles_of(notice.user_id, notice.congress_id))[0])
         subject = one_line(text)
@@ -51,7 +51,7 @@ def message(notice: Notice, address: str) -> EmailMultiAlternatives:
 
 
 def send(notice: Notice, address: str) -> bool:
-    """Send it. False when the server refuses the address for good. Raises what `hand_over` does."""
+    """Send the notice. Return False if the server permanently rejects the address; other errors propagate."""
     try:
         hand_over(message(notice, address))
     except NotSent as answer:
@@ -63,24 +63,28 @@ def send(notice: Notice, address: str) -> bool:
 
 
 def hand_over(letter: EmailMessage) -> None:
-    """Raises NotSent when surely nothing went out; anything else that it raises leaves that open."""
+    """Pass the e-mail to the mail server.
+
+    Raise NotSent if it was certainly not sent. After any other exception, it may or may not have been sent.
+    """
     server = get_connection()
     try:
         try:
             server.open()
-        except (OSError, UnicodeError) as error:  # smtplib's errors are OSErrors; it takes ASCII passwords only
+        # smtplib raises OSError, or UnicodeError for a password that is not ASCII.
+        except (OSError, UnicodeError) as error:
             raise _not_sent(error) from error
         try:
             server.send_messages([letter])
         except (smtplib.SMTPRecipientsRefused, smtplib.SMTPResponseException) as error:
             raise _not_sent(error) from error
     finally:
-        with suppress(OSError):  # the answer to QUIT changes nothing
+        with suppress(OSError):  # an error on QUIT does not affect delivery
             server.close()
 
 
 def _not_sent(error: Exception) -> NotSent:
-    """A reply of 4xx means "later", one of 5xx "never" (RFC 5321, 4.2.1)."""
+    """Convert an SMTP error to NotSent. A 4xx reply is temporary and a 5xx reply permanent (RFC 5321, 4.2.1)."""
     reply: bytes | str
     if isinstance(error, smtplib.SMTPRecipientsRefused):
         code, reply = next(iter(error.recipients.values()))

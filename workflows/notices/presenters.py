@@ -1,4 +1,4 @@
-"""What the pages of notices show."""
+"""The rows shown on the pages for notices, calls and stuck jobs."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -31,10 +31,11 @@ class NoticeLine:
 
 @dataclass(frozen=True)
 class CallLine:
-    """Everything that one person is to be told: they are called once."""
+    """All the open calls to one person, so that the person is telephoned only once."""
 
     calls: list[Call]
-    sentences: Sequence[str] = ()  # from `texts_of`, for the caller; without them, private titles stay neutral
+    # From `texts_of`, as the caller may read them. Without them, private titles are replaced by neutral names.
+    sentences: Sequence[str] = ()
     chat_text: str = ""
 
     @property
@@ -47,7 +48,7 @@ class CallLine:
 
     @property
     def text(self) -> str:
-        """What to say, and what an SMS may hold; a line for each notice."""
+        """Return the text to say or to send by SMS, with one line for each notice."""
         return "\n".join(self.sentences or texts_of([call.notice for call in self.calls], ()))
 
 
@@ -63,8 +64,8 @@ class StuckLine:
 
     @property
     def error(self) -> str:
-        """A refusal keeps its own sentences; the rest are sentences of the catalogue."""
-        sentence, _newline, answer = self.job.error.partition("\n")  # the second line is another server's
+        """Return the job's error message, translated if it is in the message catalogue."""
+        sentence, _newline, answer = self.job.error.partition("\n")  # the second line is the remote server's reply
         return f"{gettext(sentence)} {answer}".strip() if sentence else ""
 
     @property
@@ -77,7 +78,7 @@ class StuckLine:
 
 
 def stuck_lines(jobs: list[Job]) -> list[StuckLine]:
-    """Lines with the receiver's name, in two queries however many they are."""
+    """Return a row for each stuck job, with its recipient's name. This takes two queries in all."""
     notices = {e.facts["notice"] for e in jobs if e.kind == "notice.mail"}
     chats = {e.facts["chat"] for e in jobs if e.kind == "notice.group"}
     people = dict(Notice.objects.filter(pk__in=notices).values_list("pk", "user__name"))

@@ -1,4 +1,4 @@
-"""Queries about notices, calls and stuck work; each list is that of one membership."""
+"""Queries for the notices, calls, stuck jobs and group chats that a membership may see."""
 
 from collections.abc import Iterable
 
@@ -12,17 +12,17 @@ from workflows.notices.transitions import ADD_CHAT, MAKE_CALL, SEND_AGAIN, STUCK
 
 
 def my_notices(by: Membership) -> QuerySet[Notice]:
-    """What was said to this person in this congress, the newest first."""
+    """Return the user's notices in this congress, the newest first."""
     return Notice.objects.filter(user_id=by.user_id, congress_id=by.congress_id)
 
 
 def roles_of(user_id: int, congress_id: int) -> QuerySet[Membership]:
-    """The roles that decide which private titles a person reads in their own notices."""
+    """Return the user's memberships in force, which decide the private titles shown in the user's notices."""
     return in_force().filter(user=user_id, congress=congress_id).select_related("user")
 
 
 def calls_open_to(by: Membership) -> QuerySet[Call]:
-    """Calls still to be made: all of the congress for the office, those of the own group for its leader."""
+    """Return the calls still to be made: all of them for the office, and those to the group for a group leader."""
     if not MAKE_CALL.role_may(by):
         return Call.objects.none()
     calls = Call.objects.filter(made_at__isnull=True, notice__congress_id=by.congress_id)
@@ -33,9 +33,9 @@ def calls_open_to(by: Membership) -> QuerySet[Call]:
 
 
 def todos_behind(notices: Iterable[Notice]) -> dict[int, Todo]:
-    """Return, by the ID of each notice that is a reminder, its to-do if that is still open. One query."""
-    by_hand: dict[int, str] = {}  # please:ID:DAY
-    by_the_job: dict[int, str] = {}  # KEY:DUE:DAY
+    """Return the open to-do that each reminder is about, by notice ID, in one query."""
+    by_hand: dict[int, str] = {}  # manual reminders have the key please:ID:DAY
+    by_the_job: dict[int, str] = {}  # automatic reminders have the key KEY:DUE:DAY
     for notice in notices:
         named = by_hand if notice.about.startswith("please:") else by_the_job
         named[notice.pk] = notice.about.split(":")[1] if named is by_hand else notice.about.rsplit(":", 2)[0]
@@ -45,14 +45,14 @@ def todos_behind(notices: Iterable[Notice]) -> dict[int, Todo]:
 
 
 def stuck_work(by: Membership) -> QuerySet[Job]:
-    """Background work of the congress that waits for a person's decision."""
+    """Return the congress's failed and uncertain jobs, which a person must retry or resolve."""
     if not SEND_AGAIN.role_may(by):
         return Job.objects.none()
     return Job.objects.filter(congress_id=by.congress_id, state__in=STUCK).order_by("-finished_at", "-pk")
 
 
 def group_chats(by: Membership) -> QuerySet[GroupChat]:
-    """The robots that speak for the congress now."""
+    """Return the congress's active group chat bots."""
     if not ADD_CHAT.role_may(by):
         return GroupChat.objects.none()
     return GroupChat.objects.filter(congress_id=by.congress_id, is_active=True)

@@ -1,4 +1,4 @@
-"""The ways back on the call list and the list of stuck work."""
+"""Undo buttons for the call list and the list of stuck jobs."""
 
 from django.utils import timezone
 from django.utils.formats import date_format

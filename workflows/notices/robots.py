@@ -1,4 +1,4 @@
-"""The group robots of WeCom, DingTalk and Feishu. Each refuses a message with HTTP 200 and a code in the body."""
+"""Clients for the bots of WeCom, DingTalk and Feishu. Each reports errors with HTTP 200 and a code in the body."""
 
 import hmac
 import json
@@ -14,7 +14,7 @@ from urllib.request import Request, urlopen
 
 from evaluation.base.core.jobs import NotSent
 
-# each is followed by the robot's token
+# A webhook URL is one of these prefixes followed by the bot's token.
 ADDRESSES = {
     "wecombot": "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=",
     "dingtalk": "https://oapi.dingtalk.com/robot/send?access_token=",
@@ -23,14 +23,14 @@ ADDRESSES = {
 SIGNED = frozenset({"dingtalk", "feishu"})
 TOO_FAST = {"wecombot": {45009, 45033}, "dingtalk": {130101, 410100}, "feishu": {11232}}
 BUSY = -1  # "system busy", at WeCom and DingTalk
-BLOCKED_FOR = timedelta(minutes=11)  # DingTalk blocks a robot that was too fast for ten minutes
-KEYWORD = "人大履职"  # in every message, for robots that are guarded by a keyword
-LONGEST = 2048  # bytes of text at WeCom; the others take more
+BLOCKED_FOR = timedelta(minutes=11)  # DingTalk blocks a bot for ten minutes if it posts too fast
+KEYWORD = "人大履职"  # put in every message, for bots that require a keyword
+LONGEST = 2048  # WeCom's limit in bytes; the other services allow more
 ANSWERS_WITHIN = 10  # seconds
 
 
 class NotConfirmed(Exception):  # noqa: N818 - an answer of the outside world
-    """The robot did not confirm the message."""
+    """The bot did not confirm the message, so it may or may not have been posted."""
 
 
 @dataclass(frozen=True)
@@ -38,10 +38,10 @@ class Robot:
     service: str
     token: str = field(repr=False)
     secret: str = field(default="", repr=False)
-    mentions: tuple[str, ...] = ()  # mobile numbers, at DingTalk
+    mentions: tuple[str, ...] = ()  # mobile numbers to @-mention; DingTalk only
 
     def post(self, text: str) -> None:
-        """Raises NotSent if surely nothing was posted; anything else that it raises leaves that open."""
+        """Post the text. Raise NotSent if it was certainly not posted; after any other error the outcome is unknown."""
         address, body = self._request(f"【{KEYWORD}】{text}".encode()[:LONGEST].decode(errors="ignore"))
         request = Request(address, json.dumps(body).encode(), {"Content-Type": "application/json"})  # noqa: S310 - one of ADDRESSES
         try:
@@ -56,7 +56,7 @@ class Robot:
 
     def _request(self, text: str) -> tuple[str, dict[str, Any]]:
         address = ADDRESSES[self.service] + self.token
-        if self.service == "feishu":  # signs nothing, with time and secret as the key
+        if self.service == "feishu":  # Feishu signs an empty message, with the time and the secret as the key
             seconds = str(int(time()))
             signed = {"timestamp": seconds, "sign": _signature(f"{seconds}\n{self.secret}", "")} if self.secret else {}
             return address, {"msg_type": "text", "content": {"text": text}, **signed}
@@ -83,7 +83,7 @@ def _signature(key: str, text: str) -> str:
 
 
 def _answer(content: bytes) -> tuple[int | None, str]:
-    """No code: it is not the service that answered, but perhaps a proxy."""
+    """Return the code and message in the response. The code is None if something else answered, such as a proxy."""
     try:
         answer = json.loads(content)
         code = next(answer[name] for name in ("errcode", "code", "StatusCode") if name in answer)

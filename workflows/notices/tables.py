@@ -1,4 +1,4 @@
-"""The list of calls."""
+"""The table of the call list."""
 
 from django.utils.html import format_html_join
 from django.utils.safestring import SafeString, mark_safe
@@ -9,7 +9,7 @@ from evaluation.base.core.tables import Column, Table, TemplateColumn
 
 
 class CallsTable(Table):
-    """Whom to call and what to say; printed as a whole. A number stays text, so that no zero is lost."""
+    """Lists whom to call and what to say, on one page for printing. Phone numbers stay text to keep leading zeros."""
 
     list_key = "notices.calls"
     title = _("Call list")

@@ -1,4 +1,4 @@
-"""Who may do what with calls, stuck work and the robots of group chats."""
+"""The transitions for calls, stuck jobs and group chat bots."""
 
 from functools import partial
 
@@ -14,7 +14,7 @@ from evaluation.base.roster.states import OFFICE_ROLES, Role
 from workflows.notices.errors import NotStuck
 
 STUCK = (Job.State.FAILED, Job.State.UNCERTAIN)
-RESOLVED_FROM = "resolved_from"  # among a job's facts: its state when somebody took it as done
+RESOLVED_FROM = "resolved_from"  # the key in `Job.facts` for the state before the job was resolved
 
 office = staff(*OFFICE_ROLES)
 of_stuck_job = partial(Transition, rows=Job.objects.all, who=office, needs=[Condition(Q(state__in=STUCK), NotStuck)])

@@ -1,4 +1,4 @@
-"""Test messages. They are sent at once, so that whoever sets a service up reads its answer."""
+"""Sends test messages. They bypass the job queue, so that the user sees the service's answer at once."""
 
 from collections.abc import Callable
 from functools import partial
@@ -21,7 +21,7 @@ TEXT = gettext_noop("This is a test message from %(office)s. You do not need to 
 
 
 def try_mail(*, address: str, by: Membership) -> None:
-    """Raises NoMailServer, MailTestFailed, Unconfirmed."""
+    """Send a test e-mail. Raise NoMailServer, MailTestFailed or Unconfirmed if that fails."""
     if not mail.can_send():
         raise NoMailServer
     text = gettext(TEXT) % {"office": by.congress}
@@ -31,7 +31,7 @@ def try_mail(*, address: str, by: Membership) -> None:
 
 
 def try_group_chat(*, chat: GroupChat, by: Membership) -> None:
-    """Raises BotTestFailed, Unconfirmed."""
+    """Post a test message to the group chat. Raise BotTestFailed or Unconfirmed if that fails."""
     _try(partial(group_chat.send, chat.address, TEXT, {"office": str(chat.congress)}, ""), BotTestFailed)
     log_event(by, "notices.try_group_chat", chat, name=chat.name)
 

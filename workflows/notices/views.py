@@ -1,4 +1,4 @@
-"""Views of notices: one's own, the list of calls, stuck work, the robots of groups."""
+"""The views for a user's notices, the call list, stuck jobs, group chat bots and the mail test."""
 
 from functools import partial
 from itertools import groupby
@@ -52,7 +52,7 @@ def _people_to_call(by: Membership) -> int:
 
 @require_POST
 def open_notice(request: MemberRequest, number: int) -> HttpResponse:
-    """Note that it was read, and go where it leads."""
+    """Mark the notice as read and redirect to its link."""
     notice = get_object_or_404(my_notices(request.membership), pk=number)
     mark_read(notice)
     return redirect(notice.link if notice.link.startswith("/") else "list_notices")
@@ -67,7 +67,7 @@ def read_notices(request: MemberRequest) -> HttpResponse:
 @require_safe
 @only_who_may(transitions.MAKE_CALL)
 def list_calls(request: MemberRequest) -> HttpResponse:
-    """The list that is printed: whom to call, what to say."""
+    """Show the printable list of whom to call and what to say."""
     calls = list(calls_open_to(request.membership))
     texts = dict(zip(calls, texts_of([call.notice for call in calls], [request.membership]), strict=True))
     people = (list(own) for _person, own in groupby(calls, key=lambda call: (call.notice.user_id, call.phone)))
@@ -83,7 +83,7 @@ def list_calls(request: MemberRequest) -> HttpResponse:
 @require_POST
 @only_who_may(transitions.MAKE_CALL)
 def make_call(request: MemberRequest, number: int) -> HttpResponse:
-    """`also`: what the same person was told in the same call."""
+    """Mark a call as made, together with the same person's other calls listed in the POST field `also`."""
     open_calls = calls_open_to(request.membership)
     call = get_object_or_404(open_calls, pk=number)
     also = [pk for pk in request.POST.getlist("also") if pk.isdecimal()]

@@ -1,1 +1,1 @@
-"""Pages over all stages: the home page with its to-dos, the year, reminders by hand, subordinate congresses."""
+"""The pages that span all stages: the home page, the year's overview, manual reminders and lower congresses."""

@@ -1,4 +1,4 @@
-"""The process as a drawing: the engine's layout, our own ink."""
+"""Prepares a flow's flowchart. Viewflow computes the layout, and our own template draws it."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator
@@ -11,16 +11,16 @@ from viewflow.workflow import STATUS, chart
 from viewflow.workflow.flow import If, Split
 from viewflow.workflow.models import Process, Task
 
-SIGNS = 10  # Chinese characters in a line of a box
+SIGNS = 10  # Chinese characters per line in a box
 LINE = 18
-GATE = 60  # narrower than this is a gateway or an event, whose words stand beside it
+GATE = 60  # a narrower shape is a gateway or an event, and its label is drawn below it
 NOW = frozenset({STATUS.NEW, STATUS.ASSIGNED, STATUS.STARTED, STATUS.SCHEDULED})
 _layout = cache(chart.calc_layout_data)
 
 
 @dataclass(frozen=True, slots=True)
 class Box:
-    """A node: where it stands, its words line by line with their places, and done, now or ""."""
+    """A node of the flowchart. `lines` holds each line of its label with a y offset. `state` is "done", "now" or ""."""
 
     name: str
     x: int
@@ -34,7 +34,7 @@ class Box:
 
 @dataclass(frozen=True, slots=True)
 class Drawing:
-    """`top` is where the picture begins: the engine leaves empty rows above it."""
+    """A whole flowchart. `top` is the y at which it begins, because viewflow leaves empty rows above it."""
 
     width: int
     top: int
@@ -46,9 +46,9 @@ class Drawing:
 def draw(
     flow: Any, process: Process | None = None, *, tasks: QuerySet[Task] | None = None, without: Collection[str] = ()
 ) -> Drawing:
-    """The chart of a flow; with a process, or its `tasks`, its steps are marked. One query at most.
+    """Return the flowchart of a flow, in at most one query.
 
-    `without`: the names of the steps that the plan lacks.
+    Given a process or its `tasks`, completed and current steps are marked. `without` names steps to leave out.
     """
     grid = _layout(flow)
     tasks = process.task_set.all() if process else tasks
@@ -64,12 +64,12 @@ def draw(
 
 
 def _is_branch(edge: Any) -> bool:
-    """Whether the process can go on without this arrow."""
+    """Return whether the edge begins a branch, so that the chart stays connected without it."""
     return isinstance(edge.src, Split) or edge.edge_class == "cond_true"
 
 
 def _routes(edges: list[Any], unseen: Collection[str]) -> Iterator[list[tuple[int, int]]]:
-    """Yield the points of each arrow. One that reaches an unseen node goes on to the next that is drawn."""
+    """Yield the points of each arrow. An arrow to a hidden node is extended to the next visible one."""
     leaving = {edge.src.name: edge for edge in edges}
     for first in (edge for edge in edges if edge.src.name not in unseen):
         last, points = first, list(first.segments)
@@ -81,7 +81,7 @@ def _routes(edges: list[Any], unseen: Collection[str]) -> Iterator[list[tuple[in
 
 
 def _states(tasks: QuerySet[Task]) -> dict[str, str]:
-    """Node name → now if any of its tasks waits, else done if one is over."""
+    """Return each node's state by name: "now" if any of its tasks is waiting, "done" if one is done, else ""."""
     found: dict[str, set[str]] = defaultdict(set)
     for node, status in tasks.order_by().values_list("flow_task", "status").distinct():
         found[node.name].add(status)
@@ -100,7 +100,7 @@ def _box(cell: Any, state: str) -> Box:
 
 
 def _wrap(words: str) -> list[str]:
-    """Chinese breaks anywhere; English between words, a letter being half as wide."""
+    """Wrap a label into lines. Chinese breaks anywhere; English breaks between words and fits twice as many letters."""
     if words.isascii():
         lines = [""]
         for word in words.split():

@@ -1,6 +1,6 @@
-"""Reminders that the office pastes into a chat: what is due, by when and to whom. They are always in Chinese.
+"""Writes reminders, always in Chinese, for the office to paste into a chat: what is due, by when and to whom.
 
-A chat is read by many and kept for long, so a text names nobody but its reader, and no subject of a task.
+Many people read a chat and its history is kept, so a text names only its recipient, and never a task's subject.
 """
 
 from collections.abc import Iterable
@@ -21,9 +21,9 @@ from evaluation.cycle.plan.states import Stage, SubjectKind
 from evaluation.cycle.plan.todos import period_of
 from workflows.kinds import kinds
 
-REPORTS = ("report.draft", "report.revise")  # handed in or not: returned ones are missing again
+REPORTS = ("report.draft", "report.revise")  # a returned report counts as missing again
 _MEASURES = ("rectification.plan_items", "rectification.carry_out")
-# Any other task of these stages shows that somebody did badly, objected or was complained of.
+# Except for `_ASKED_OF_ALL`, naming a task of these stages would reveal a poor result, an objection or a complaint.
 _AFTER_THE_VOTE = (Stage.FEEDBACK, Stage.RECTIFICATION, Stage.RATING_AGAIN)
 _ASKED_OF_ALL = (*_MEASURES, "outcome.acknowledge", "outcome.feed_back")
 
@@ -33,14 +33,14 @@ def _who_is_asked(todo: Todo) -> str:
 
 
 class ChatTexts:
-    """The texts of one page. `plans`: those that its to-dos may belong to."""
+    """Writes the chat reminders for one page. `plans` are the plans that its to-dos may belong to."""
 
     def __init__(self, congress: Congress, plans: Iterable[Plan]) -> None:
         self._office = facts_of_office(congress, timezone.localdate().year)
         self._plans = {period_of(plan): plan for plan in plans}
         for plan in self._plans.values():
             if plan.congress_id == congress.pk:
-                plan.congress = congress  # spares a query
+                plan.congress = congress  # saves a query
         self._task = cache(self._task_of)
 
     def for_group(self, todos: Iterable[Todo]) -> str:

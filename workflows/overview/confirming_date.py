@@ -22,7 +22,7 @@ def _confirmer(request: MemberRequest) -> Membership | None:
 
 
 def clock_facts(request: MemberRequest) -> dict[str, object]:
-    """Return the jump that this reader may confirm, and the time by which the browser deletes old drafts."""
+    """Return template context: the clock jump that this user may confirm, and the trusted time for expiring drafts."""
     clock = read_clock()
     return {
         "jumped_clock": clock if clock.jumped_from and _confirmer(request) else None,
@@ -33,7 +33,7 @@ def clock_facts(request: MemberRequest) -> dict[str, object]:
 @require_POST
 @transaction.atomic
 def confirm_date(request: MemberRequest) -> HttpResponse:
-    """Confirm the day that the page showed. The clock may have been changed again since."""
+    """Confirm the computer's date, but only if it is still the date that the page showed."""
     if (by := _confirmer(request)) is None:
         raise Http404
     today = timezone.localdate().isoformat()

@@ -1,4 +1,4 @@
-"""The clerk's desk: the pages on which the stages of a plan are worked through."""
+"""Works out the organiser's next tasks in an annual plan (the “desk”), and the links for each of its stages."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -38,17 +38,17 @@ from workflows.nodes import DECIDE, DeskPage
 from workflows.overview.inbox import asked_for, lines
 from workflows.overview.year import Year
 
-# -- What the office does next in a year: its open to-dos, gathered on the pages that the process definition names.
+# -- Tasks: the office's open to-dos, grouped by the pages that the flow names for them.
 
 
-Turn = tuple[int, ...]  # sorts like the order of the work
-# what a page's task is called when this kind of to-do is all that is left there
+Turn = tuple[int, ...]  # a sort key for the order of the work
+# The task's title if this kind of to-do is the only one left on its page.
 _ALONE = {APPROVE.name: APPROVE.title, ACKNOWLEDGE.name: gettext_lazy("Record whether anybody objects")}
 
 
 @dataclass(frozen=True, slots=True)
 class Task:
-    """One thing for the office to do."""
+    """A task for the office, which may stand for many to-dos that are done on the same page."""
 
     title: str
     url: str
@@ -62,14 +62,14 @@ def has_desk(who: Membership, plan: Plan) -> bool:
 
 
 def desks_of(who: Membership, plans: Iterable[Plan]) -> list["Desk"]:
-    """One for each of these plans that is a year of this organiser's office. One query, or none."""
+    """Return a desk for each annual plan of this organiser's office among `plans`, in at most one query."""
     years = [plan for plan in plans if has_desk(who, plan)]
     kinds = list(_open_kinds(who, years)) if years else []
     return [Desk(plan, who, [row for row in kinds if row.period == period_of(plan)]) for plan in years]
 
 
 class Desk:
-    """`open_kinds`: a row for each kind of open to-do, with how many are the office's and the first day of those."""
+    """An organiser's open work in one annual plan. `open_kinds` holds the plan's rows from `_open_kinds`."""
 
     def __init__(self, plan: Plan, who: Membership, open_kinds: Sequence[Any]) -> None:
         self.plan, self.who, self.open_kinds = plan, who, open_kinds
@@ -83,7 +83,7 @@ class Desk:
 
     @cached_property
     def tasks(self) -> list[Task]:
-        """One for each page on which the office has something to do, in the order of the work."""
+        """Return one task for each page on which the office has something to do, in the order of the work."""
         by_page = defaultdict(list)
         for row in self.open_kinds:
             if row.own and (page := self.page_of(row.kind)):
@@ -92,25 +92,28 @@ class Desk:
         return sorted(tasks, key=lambda task: task.turn)
 
     def _publication(self) -> Iterator[Task]:
-        """Its turn comes after all else about the feedback: a result can be published once its deputy knows it."""
+        """Yield the task of publishing results, if any can be published.
+
+        It sorts after the tasks of giving feedback.
+        """
         if rules_of(self.plan).published_later and publishable().filter(assessment__plan=self.plan).exists():
             delay, step, _rank = self.turn_of(GIVE_RESULT.name)
             yield Task(str(PUBLICATION.title), PUBLICATION.url(self.plan), (delay, step, 2), None)
 
     @cached_property
     def next(self) -> Task | None:
-        """Once a year is sealed, to correct what was sent or sealed comes before the rest of its work."""
+        """Return the next task. Corrections to what was sent or sealed come last in a running plan, otherwise first."""
         if self.plan.state == PlanState.RUNNING:
             return self._in_turn() or self._correction()
         return self._correction() or self._in_turn()
 
     def _correction(self) -> Task | None:
-        """What was sent comes first, so that its correction is sealed too."""
+        """Return the first correction to make. A sent report comes first, so that its correction gets sealed too."""
         todos = Todo.objects.filter(asked_for(self.who), corrections_of(self.plan)).order_by("kind", "pk")
         return next((Task(line.title, line.url, (), None, line.about) for line in lines(todos[:1])), None)
 
     def _first_task(self) -> Task:
-        """Overdue measures come before a report upward that is not due yet."""
+        """Return the first task, but put overdue measures before a report to the higher level that is not due yet."""
         first, today = self.tasks[0], timezone.localdate()
         if first.url != UPWARD.url(self.plan) or (first.due_on or today) <= today:
             return first
@@ -118,7 +121,7 @@ class Desk:
         return next((task for task in overdue if task.url == PROGRESS.url(self.plan)), first)
 
     def _in_turn(self) -> Task | None:
-        """The first of `tasks`, unless an exception about one deputy, such as an objection, comes before it."""
+        """Return the first of `tasks`, or a to-do about one deputy, such as an objection, if that comes earlier."""
         first = self._first_task() if self.tasks else None
         exceptions = [row.kind for row in self.open_kinds if row.asked and not self.page_of(row.kind)]
         kind = min(exceptions, key=self.turn_of, default=None)
@@ -131,7 +134,7 @@ class Desk:
 
     @cached_property
     def meetings(self) -> list[Meeting]:
-        """Those that this organiser leads, the earliest first."""
+        """Return the plan's meetings that this organiser may manage, the earliest first, without cancelled ones."""
         led = Meeting.objects.filter(*(condition.holds for condition in CHANGE.people(self.who)), plan=self.plan)
         meetings = list(led.exclude(state=MeetingState.CANCELLED).select_related("group").order_by("starts_at", "pk"))
         for meeting in meetings:
@@ -150,7 +153,10 @@ class Desk:
         return Task(str(alone or page.title), page.url(self.plan), turn, due_on)
 
     def _meeting_before(self, page: DeskPage) -> Meeting | None:
-        """A meeting that is half prepared, still to come, or votes here goes on from its own page."""
+        """Return the meeting whose own page the task should open instead of `page`, or None.
+
+        That is a meeting that is still being prepared, is yet to be held, or does not vote on paper.
+        """
         if page is PACK:
             return next((meeting for meeting in self.meetings if meeting.state == MeetingState.PREPARING), None)
         first = (
@@ -167,7 +173,7 @@ def meeting_url(meeting: Meeting) -> str:
 
 @cache
 def _places(definition: Any) -> dict[str, tuple[Turn, DeskPage | None]]:
-    """Kind of to-do → when it is its turn, and the page on which it is done for all deputies, if there is one."""
+    """Return, for each kind of to-do, its sort key and the page where it is done for all deputies, if any."""
     places: dict[str, tuple[Turn, DeskPage | None]] = {}
     for number, step in enumerate(steps_in(definition), 1):
         for kind in filter(None, (*(step.asks or (step.kind,)), step.paper_kind)):
@@ -179,8 +185,13 @@ def _places(definition: Any) -> dict[str, tuple[Turn, DeskPage | None]]:
 
 
 def _open_kinds(who: Membership, plans: list[Plan]) -> QuerySet[Todo, Any]:
-    """The office's own are those that it is `asked` for, and those of deputies who have no account."""
-    accounts = Membership.objects.filter(role=Role.DEPUTY, deputy=OuterRef("deputy"), ended_at=None)  # never lapses
+    """Return a row for each plan and kind of open to-do.
+
+    `asked` counts the to-dos assigned to `who`. `own` also counts those of deputies without an account, which the
+    office does for them. `first_due` is the earliest due date among `own`.
+    """
+    # A deputy's role never lapses, so `ended_at` is the only check needed.
+    accounts = Membership.objects.filter(role=Role.DEPUTY, deputy=OuterRef("deputy"), ended_at=None)
     asked = asked_for(who)
     own = asked | (Q(deputy__isnull=False) & ~Exists(accounts))
     todos = Todo.objects.filter(period__in=[period_of(plan) for plan in plans]).exclude(kind__in=PRIVATE).order_by()
@@ -190,15 +201,15 @@ def _open_kinds(who: Membership, plans: list[Plan]) -> QuerySet[Todo, Any]:
     return by_kind.values_list("period", "kind", "asked", "own", "first_due", named=True)
 
 
-# -- The stages on the office's page of a year: each with the pages where it is done, and its forms and papers.
+# -- The stages on the organiser's page of a year, each with links to its pages, forms and papers.
 
 
-Link = tuple[str, str]  # words, address
+Link = tuple[str, str]  # text, URL
 
 
 @dataclass(frozen=True, slots=True)
 class StageRow:
-    """`state`, `when` and `note` are those of `Year.stages`."""
+    """One stage on the organiser's page of a year. `state`, `when` and `note` come from `Year.stages`."""
 
     label: str
     state: str
@@ -206,12 +217,12 @@ class StageRow:
     pages: list[Link]
     papers: list[Link]
     note: str = ""
-    is_on_offer: bool = False  # nobody is asked for it
-    is_one_step: bool = False  # so it is to do or done, and never in progress
+    is_on_offer: bool = False  # the stage is optional, so nobody is asked for it
+    is_one_step: bool = False  # the stage is either to do or done, never in progress
 
 
 def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
-    """Only what can be opened now is linked. That is told from the year's counts, so no deputy costs a query."""
+    """Return a row for each stage, linking only what can be opened now. No query is made per deputy."""
     figures, nodes, rows = _figures(year, desk), nodes_in_order(flow_of(year.plan)), []
 
     def links(stage: Stage, of: str) -> list[Link]:
@@ -228,14 +239,15 @@ def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
         pages += publication if stage == told_in else []
         rows.append(StageRow(pages=pages, papers=papers, is_one_step=stage in ENTERED_ELSEWHERE, **line))
     linked: set[Link] = set()
-    for row in sorted(rows, key=lambda row: row.state == "done"):  # a shared page stands at the first open stage
+    # A page that several stages share is listed only under the first unfinished one.
+    for row in sorted(rows, key=lambda row: row.state == "done"):
         row.pages[:] = [link for link in row.pages if link not in linked]
         linked.update(row.pages)
     return rows
 
 
 def _figures(year: Year, desk: Desk) -> dict[str, int]:
-    """Return `Year.counts`, and what else the pages and papers of a definition may ask of the year."""
+    """Return `Year.counts` together with the flags that `DeskPage.opens` can test."""
     plan, counts = year.plan, year.counts
     runs = plan.state == PlanState.RUNNING
     is_counted = counts["graded"] > 0 and (counts["graded"] == counts["rated"] or year.is_passed(Stage.MEETING))

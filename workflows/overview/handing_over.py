@@ -1,4 +1,4 @@
-"""A colleague's work goes to somebody else in one step."""
+"""The page for handing all of a colleague's work over to somebody else."""
 
 from typing import Any
 
@@ -31,13 +31,13 @@ class SuccessorForm(forms.Form):
         super().__init__(*args, **kwargs)
         field: Any = self.fields["successor"]
         field.queryset = people
-        names = people.values_list("pk", "name", "username")  # hundreds: no object for each
+        names = people.values_list("pk", "name", "username")  # avoids building hundreds of model instances
         field.choices = [("", field.empty_label), *((pk, name or username) for pk, name, username in names)]
 
 
 @require_http_methods(["GET", "POST"])
 def hand_over(request: MemberRequest, number: int) -> HttpResponse:
-    """What a colleague has to do, and who takes it over."""
+    """Show a colleague's to-dos, and hand the role over to the chosen successor."""
     by = request.membership
     HAND_OVER.permit_role(by)
     role = get_object_or_404(Membership.objects.filter(congress=by.congress_id), pk=number)

@@ -1,4 +1,4 @@
-"""What System status says about making PDFs. An office can do without them, so nobody is notified."""
+"""Health checks for making PDFs. They appear on the status page but cause no notices, since PDFs are optional."""
 
 from collections.abc import Iterator
 

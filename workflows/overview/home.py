@@ -1,4 +1,4 @@
-"""Everybody's home page: what I do next in all my roles, whom I wait for, and what comes then."""
+"""Builds the home page: the user's to-dos in all their roles, whom they are waiting for, and what comes next."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -43,16 +43,17 @@ from workflows.overview.waiting import Waiting, awaited_by, todos_seen_by, waiti
 from workflows.overview.year import Year, stages_asked, steps_with_days
 from workflows.overview.year_charts import YearCharts
 
-SHOWN = 7  # lines; the others are folded away
-OF_A_KIND = 20  # to-dos; the others are counted, and listed on request
-ELSEWHERE = {Role.DEPARTMENT, Role.KEEPER}  # their work does not follow the year of the evaluation
+SHOWN = 7  # lines shown at first; the rest are collapsed
+OF_A_KIND = 20  # to-dos listed per kind; the rest are counted, and listed on request
+ELSEWHERE = {Role.DEPARTMENT, Role.KEEPER}  # the work of these roles does not follow the annual plan
 UNDER_WAY = ("now", "late")
-READ = ("id", "kind", "role", "subject_type", "subject_id", "period", "due_on", "group_id")  # of a to-do
+# The fields of `Todo` that the page loads.
+READ = ("id", "kind", "role", "subject_type", "subject_id", "period", "due_on", "group_id")
 
 
 @dataclass(frozen=True, slots=True)
 class TodoLine:
-    """Something that I have to do, in one of my roles. `links`: where it can be done for one person at once."""
+    """One to-do on the home page. If it stands for several people, `links` has a (name, URL) for each."""
 
     title: str
     url: str
@@ -61,13 +62,13 @@ class TodoLine:
     due_on: date | None = None
     links: tuple[tuple[str, str], ...] = ()
     reply: Reply | None = None
-    desk: Desk | None = None  # of its year, which also gives it its `turn`
+    desk: Desk | None = None  # the desk of its annual plan, which defines `turn`
     turn: Turn = ()
     is_first: bool = False
 
 
 class HomePage:
-    """For the person who has these memberships and acts in `who`."""
+    """The content of the home page. `who` is the user's current membership, and `mine` are all their memberships."""
 
     def __init__(self, who: Membership, mine: Iterable[Membership], today: date, *, lists_all: bool = False) -> None:
         self.who, self.today, self.lists_all = who, today, lists_all
@@ -75,9 +76,9 @@ class HomePage:
 
     @cached_property
     def todos(self) -> list[TodoLine]:
-        """The earliest first; what has no day comes last, and of two the one in the present role first.
+        """Return the to-dos of all the user's roles by due date, with undated ones last and the current role first.
 
-        Among themselves, the office's to-dos of a year keep the order of the work: that holds for a late start too.
+        The organiser's to-dos of one annual plan keep the order of the work among themselves, even after a late start.
         """
         found = [
             line
@@ -101,25 +102,25 @@ class HomePage:
 
     @cached_property
     def _desks(self) -> dict[tuple[int, str], Desk]:
-        """By the ID of the membership, and the period of the year."""
+        """Return the user's desks, keyed by membership ID and the plan's period."""
         return {(who.pk, period_of(desk.plan)): desk for who in self.mine for desk in desks_of(who, self.plans)}
 
     @cached_property
     def _single(self) -> list[Any]:
-        """Those of `_own` for which no task of a desk stands."""
+        """Return the user's to-dos that are listed one by one, because no desk task covers them."""
         desks = ((row, self._desks.get((row.asked, row.period))) for row in self._own)
         return [row for row, desk in desks if not (desk and desk.page_of(row.kind))]
 
     @cached_property
     def _own(self) -> list[Any]:
-        """The to-dos of all my roles, the earliest first. Named tuples, since there may be hundreds."""
+        """Return the to-dos of all the user's roles, the earliest first, as named tuples: there may be hundreds."""
         each = (Todo.objects.order_by().filter(asked_for(one)).annotate(asked=Value(one.pk)) for one in self.mine)
         first, *rest = (todos.values_list("asked", "group__name", *READ, named=True) for todos in each)
         return sorted(first.union(*rest, all=True), key=lambda row: (row.due_on or date.max, row.id))
 
     @cached_property
     def _listed(self) -> list[tuple[int, Line]]:
-        """Each with the id of the membership that is asked."""
+        """Return the to-dos to list, each with the ID of the membership that it is assigned to."""
         rows = [row for row in self._single if row not in self.unlisted]
         todos = [Todo(**{name: getattr(row, name) for name in READ}) for row in rows]
         for todo, row in zip(todos, rows, strict=True):
@@ -131,7 +132,7 @@ class HomePage:
 
     @cached_property
     def unlisted(self) -> set[Any]:
-        """Of hundreds of one kind, all but the earliest."""
+        """Return the to-dos that are counted but not listed: all after the first `OF_A_KIND` of each kind."""
         by_kind = defaultdict(list)
         for todo in self._single:
             by_kind[todo.kind].append(todo)
@@ -139,7 +140,7 @@ class HomePage:
 
     @cached_property
     def reminded(self) -> list[tuple[Line, date]]:
-        """The open to-dos of which I was reminded by hand, each with the day. The office sends these reminders."""
+        """Return the open to-dos of which the office has reminded the user by hand, each with the reminder's date."""
         if self.who.role == Role.ORGANISER or not self._listed:
             return []
         days = last_reminded([self.who.user_id])
@@ -147,7 +148,7 @@ class HomePage:
 
     @cached_property
     def names_roles(self) -> bool:
-        """Whether a to-do says in which role it is done: only where that differs."""
+        """Return whether to label to-dos with their role, which is needed if any belongs to another role."""
         return any(line.member != self.who for line in self.todos)
 
     @property
@@ -156,7 +157,7 @@ class HomePage:
 
     @cached_property
     def lines(self) -> list[TodoLine]:
-        """What comes after the next to-do: the same thing asked about several people for one day is one line."""
+        """Return the to-dos after the first. Those with the same title and date about several people are merged."""
         found: dict[object, TodoLine] = {}
         for line in self.todos[1:]:
             joins = line.member == self.who and line.about and not line.links
@@ -174,12 +175,13 @@ class HomePage:
 
     @property
     def folded(self) -> list[TodoLine]:
-        """What else there is is no reason to scroll."""
+        """Return the lines that are collapsed at first, to keep the page short."""
         return self.lines[SHOWN - 1 :]
 
     @cached_property
     def waiting(self) -> list[Waiting]:
-        counts_reports = self.who.role != Role.DEPUTY  # then one's own, asked of another role, is outstanding too
+        # In another role, the user's own report as a deputy counts among the outstanding ones.
+        counts_reports = self.who.role != Role.DEPUTY
         as_deputy = {one.pk for one in self.mine if counts_reports and one.role == Role.DEPUTY}
         own = {todo.id for todo in self._own if todo.kind not in REPORTS or todo.asked not in as_deputy}
         return waiting_for(self.who, (todo for todo in self._seen if todo.seen and todo.pk not in own), self.plans)
@@ -195,12 +197,12 @@ class HomePage:
 
     @cached_property
     def plans(self) -> list[Plan]:
-        """Those under way, the earliest first: their work is due before that of the next year."""
+        """Return the plans under way, the earliest year first."""
         return [plan for plan in self._open if plan.state != PlanState.DRAFT]
 
     @property
     def draft(self) -> Plan | None:
-        """The latest that is still being drawn up, for whoever edits it or chooses its deputies."""
+        """Return the latest draft plan if the user may choose its deputies; otherwise None."""
         if not CHOOSE.role_may(self.who):
             return None
         own = (plan for plan in reversed(self._open) if plan.congress_id == self.who.congress_id)
@@ -208,7 +210,7 @@ class HomePage:
 
     @cached_property
     def years(self) -> list[Year]:
-        """The years under way in the present role; none for who has no part in them."""
+        """Return the annual plans under way in the current congress. Roles that have no part in them get none."""
         if self.who.role in ELSEWHERE:
             return []
         own = [plan for plan in self.plans if plan.congress_id == self.who.congress_id and plan.is_year]
@@ -222,18 +224,18 @@ class HomePage:
 
     @cached_property
     def picture(self) -> YearCharts | None:
-        """For the presidium, which leads the year and does not do its work: how far it has come."""
+        """Return the year's charts for a member of the presidium who has no to-dos; otherwise None."""
         leads = self.who.role == Role.PRESIDIUM and not self.todos and self.years
         return YearCharts((self.unfinished_years or self.years)[0]) if leads else None
 
     @property
     def unfinished_years(self) -> list[Year]:
-        """Without the years that are shown only for what outlived them, or for what is on offer."""
+        """Return `years` without those that are finished or have only optional stages left."""
         return [year for year in self.years if year.plan.state != PlanState.FINISHED and not year.has_only_offers_left]
 
     @property
     def meeting_to_record(self) -> Plan | None:
-        """The plan for which a meeting may have been held on paper: the reader leads meetings, and some are missing."""
+        """Return a running plan whose meeting stage is not done, if the user may record a meeting held on paper."""
         if not records_held_meetings(self.who):
             return None
         running = (year for year in self.years if year.plan.state == PlanState.RUNNING)
@@ -242,7 +244,7 @@ class HomePage:
 
     @property
     def upcoming(self) -> dict[str, object] | None:
-        """The next stage that has not begun; none for who has the day of their own meeting before them."""
+        """Return the next stage that has not begun, or None if the user's own meeting is coming up."""
         if any(turn.starts_at for turn in self.turns):
             return None
         return next(
@@ -256,13 +258,13 @@ class HomePage:
         )
 
     def of_year(self, year: int | None, words: str = "") -> str:
-        """The words with their year in front, if several years are under way; of one it is known."""
+        """Return the text, prefixed with its year if several years are under way."""
         named = pgettext("beside a to-do", "%(year)s") % {"year": year} if year and len(self.years) > 1 else ""
         return " · ".join(filter(None, (named, words)))
 
     @property
     def title(self) -> str:
-        """The answer to “what now?”, as a sentence."""
+        """Return the page's heading, which says how much there is to do."""
         count = len(self.todos) + len(self.unlisted)
         if not count:
             return self._title_without_todos()
@@ -276,7 +278,7 @@ class HomePage:
         return every
 
     def _title_without_todos(self) -> str:
-        """Where a year runs there is always something to say."""
+        """Return the heading for a user without to-dos: the year's progress, what others owe, or the current stages."""
         if self.picture:
             return str(self.picture.progress["title"])
         if self.waiting:
@@ -308,7 +310,7 @@ class HomePage:
         ]
 
     def _overdue_items(self, who: Membership) -> list[TodoLine]:
-        """One line for the office, of those that have no line as escalated."""
+        """Return one line for the organiser that counts the overdue items, except escalated ones."""
         late = [plan for plan in self.plans if vars(plan)["has_overdue_items"] and plan.congress_id == who.congress_id]
         if who.role != Role.ORGANISER or not late:
             return []
@@ -333,7 +335,7 @@ class HomePage:
         ]
 
     def _unpublished(self, who: Membership) -> list[TodoLine]:
-        """One line for a plan, however many of its results wait. A year has it among the tasks of its desk."""
+        """Return one line for each plan with results to publish, unless the plan's desk already has that task."""
         return [
             TodoLine(str(PUBLICATION.title), PUBLICATION.url(plan), who, plan.title)
             for plan in self.plans
@@ -350,7 +352,7 @@ class HomePage:
 
     @cached_property
     def _asks(self) -> dict[int, list[Ask]]:
-        """By the ID of the membership."""
+        """Return the prompts from other apps, by membership ID."""
         return {who.pk: asked_of(who) for who in self.mine}
 
     @property
@@ -393,9 +395,10 @@ class HomePage:
 
 
 def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> QuerySet[Plan]:
-    """Drafts, years under way, and finished years and single meetings that still have to-dos or results to publish.
+    """Return draft and active annual plans, and any other plan that still has to-dos or results to publish.
 
-    Each with `reminds`, whether the reader may, and `asked`, how many reports the reader waits for in all.
+    Each is annotated with `reminds` (whether the user may send reminders), `asked` (the number of deputies whose
+    reports the user follows) and `has_overdue_items`.
     """
     late = overdue(timezone.localdate()).filter(assessment__plan=OuterRef("pk")).exclude(ESCALATED)
     plans = _open_plans().filter(congress__in=congresses).prefetch_related(steps_with_days())
@@ -404,7 +407,7 @@ def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> Qu
     )
 
 
-@cache  # the query, never its answer: it is slow to build
+@cache  # caches the queryset, which is slow to build, and never its results
 def _open_plans() -> QuerySet[Plan]:
     items = Item.objects.filter(assessment__plan=OuterRef("pk"), escalated_at__isnull=False)
     outlived = Todo.objects.filter(period=Concat(Value("plan:"), Cast(OuterRef("pk"), CharField())))

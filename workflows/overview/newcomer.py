@@ -1,4 +1,4 @@
-"""What somebody reads who came in while the year was under way: what has happened, and whose work it was."""
+"""Builds the home page's summary for a user who joined during the year: what is done, and by which predecessor."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -17,15 +17,15 @@ NEW_FOR = timedelta(days=14)
 
 @dataclass(frozen=True, slots=True)
 class Newcomer:
-    """What somebody reads who came in while the year was under way."""
+    """The user's predecessor, what the predecessor did last, and the stages that are complete."""
 
-    before: Membership | None  # whose work it was
+    before: Membership | None  # the predecessor
     done: list[AuditEvent]
     passed: list[dict[str, object]]
 
 
 def newcomer(who: Membership, years: Sequence[Year]) -> Newcomer | None:
-    """For the first two weeks of whoever was not there when the year began."""
+    """Return the summary if the user got the role in the last two weeks and after the plan was published."""
     year = years[0] if years else None
     begun = year.plan.published_at if year else None
     if year is None or begun is None or who.role not in HANDED_OVER:

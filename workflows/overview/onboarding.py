@@ -1,4 +1,4 @@
-"""What an office has still to do before a year runs: the organiser's first page while nothing else is asked."""
+"""Lists the set-up steps that an organiser sees on the home page while no annual plan is running."""
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
@@ -23,22 +23,22 @@ from evaluation.cycle.rectification.queries import visible_to as items_visible_t
 
 @dataclass(frozen=True, slots=True)
 class OnboardingStep:
-    """One thing to be done, with where and whether it is."""
+    """One set-up step, with its URL and whether it is done."""
 
     title: str
     about: str
     url: str
     done: bool
-    continues: bool = False  # from a draft, or from the year before
+    continues: bool = False  # it builds on a draft or on last year's plan
     is_optional: bool = False
-    is_due: bool = False  # its year has begun, so it comes before what is left of earlier ones
-    notes: tuple[str, ...] = ()  # what the last year leaves to it
+    is_due: bool = False  # its year has begun, so it is shown before leftovers of earlier years
+    notes: tuple[str, ...] = ()  # what the previous year left open
 
 
 def onboarding_steps(who: Membership, draft: Plan | None, done: Collection[int] = ()) -> list[OnboardingStep]:
-    """For an office without a running year, in the order of the work; empty for everybody but the organiser.
+    """Return the set-up steps in order, for an office without a running plan. Only an organiser gets any.
 
-    `done`: the keys of years that count as over, although the office has not sealed and reported them.
+    `done` holds the IDs of plans that count as over although the office has not sealed and reported them.
     """
     if who.role != Role.ORGANISER:
         return []
@@ -55,7 +55,7 @@ def onboarding_steps(who: Membership, draft: Plan | None, done: Collection[int] 
     if last and is_in_towns and not draft and not last.bundles.exists():
         return [_from_towns(last)]
     next_year = _from_last_year(last)
-    if last and next_year and vars(last)["has_deputies"]:  # whoever has finished a year is no beginner
+    if last and next_year and vars(last)["has_deputies"]:  # an office that has finished a year skips the basics
         return [_from_draft(draft) if draft else replace(next_year, notes=_left_by(last, vars(last)["still_open"]))]
     roles = Membership.objects.filter(congress=who.congress_id, ended_at=None, deputy__isnull=False)
     term = OnboardingStep(
@@ -83,7 +83,7 @@ def onboarding_steps(who: Membership, draft: Plan | None, done: Collection[int] 
 
 
 def has_begun(steps: list[OnboardingStep]) -> bool:
-    """Whether the office is on its way to a year, so that its home page shows the steps."""
+    """Return whether the office has begun to set up a year, in which case the home page shows the steps."""
     return any(step.done or step.continues for step in steps)
 
 
@@ -117,7 +117,7 @@ def _from_towns(plan: Plan) -> OnboardingStep:
 
 
 def _from_last_year(last: Plan | None) -> OnboardingStep | None:
-    """A year has been reported: the next begins with the same rules."""
+    """Return the step of copying the last plan for the next year, or None if there is no earlier plan."""
     if last is None:
         return None
     return OnboardingStep(
@@ -131,7 +131,10 @@ def _from_last_year(last: Plan | None) -> OnboardingStep | None:
 
 
 def _left_by(last: Plan, still_open: int) -> tuple[str, ...]:
-    """Say who is still due, who was deferred and what is open. Who reports in the towns is theirs to say."""
+    """Return notes on who has yet to report, who was deferred, and how many items are open.
+
+    No names are given for a plan that was sent down, because each town chooses its own deputies.
+    """
     notes = []
     due = still_due(last) if last.state != PlanState.SENT_DOWN else []
     if due:
@@ -147,7 +150,7 @@ def _left_by(last: Plan, still_open: int) -> tuple[str, ...]:
 
 
 def _from_draft(draft: Plan) -> OnboardingStep:
-    """Its scheme is chosen: made anew or copied from another year."""
+    """Return the step of finishing a draft plan."""
     return OnboardingStep(
         _("Finish the plan and send it down") if is_left_to_towns(draft) else _("Finish and publish the plan"),
         _("%(plan)s is still a draft. Check its rules and dates, then choose the deputies.") % {"plan": draft.title},

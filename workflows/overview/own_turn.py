@@ -1,4 +1,4 @@
-"""For the home page of a deputy who reports: when and where they speak, and the opinions that have arrived."""
+"""Tells a reporting deputy, on the home page, when and where they speak and how many opinions have arrived."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -20,7 +20,7 @@ from evaluation.cycle.plan.states import Delivery, Participation, PlanState
 
 @dataclass(frozen=True, slots=True)
 class OwnTurn:
-    """`starts_at`: None unless a meeting is still to come. `opinions`: how many the office has released."""
+    """A deputy's part in a plan. `starts_at` is None if no meeting is pending. `opinions` counts the released ones."""
 
     member: Membership
     meeting: str
@@ -35,7 +35,7 @@ class OwnTurn:
 
 
 def own_turns(mine: Iterable[Membership], plans: Sequence[Plan]) -> list[OwnTurn]:
-    """Those of which there is something to say, in whatever role the person acts. One query for each seat."""
+    """Return the user's turns that have a pending meeting or released opinions, in one query per deputy role."""
     seats = [member for member in mine if member.role == Role.DEPUTY and plans]
     return [turn for member in seats for turn in _turns_of(member) if turn.starts_at or turn.opinions]
 

@@ -1,4 +1,4 @@
-"""The people behind to-dos: whoever is expected to do them, with a telephone if one is known."""
+"""Finds the people to whom to-dos are assigned, with their telephone numbers."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -18,7 +18,7 @@ Addressee = tuple[object, ...]
 
 @dataclass(frozen=True, slots=True)
 class Person:
-    """`user_id` is None for a deputy without an account: they can only be called."""
+    """An assignee. `user_id` is None for a deputy without an account, who can only be telephoned."""
 
     name: str
     phone: str
@@ -26,7 +26,7 @@ class Person:
 
 
 def people_behind(todos: Iterable[Todo]) -> dict[int, list[Person]]:
-    """By the primary key of the to-do; two queries, however many there are."""
+    """Return the assignees of each to-do, by its primary key, in at most two queries."""
     todos = list(todos)
     people: dict[Addressee, list[Person]] = defaultdict(list)
     for who in _memberships(todos):
@@ -38,7 +38,7 @@ def people_behind(todos: Iterable[Todo]) -> dict[int, list[Person]]:
 
 
 def addressee_of(todo: Todo) -> Addressee:
-    """Equal for to-dos that ask the same people."""
+    """Return a key that is equal for to-dos with the same assignees."""
     if todo.member_id:
         return "member", todo.member_id
     return _deputy(todo) if todo.deputy_id else _holder(todo)

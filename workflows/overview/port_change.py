@@ -1,4 +1,4 @@
-"""What the home page says after the site had to take another port."""
+"""Builds the home page's warning after the site had to change its port."""
 
 from evaluation.base.core.installation.ports import recent_port_change
 from evaluation.base.roster.models import Membership
@@ -8,7 +8,10 @@ from evaluation.cycle.meeting.states import NOT_OVER
 
 
 def port_change_facts(who: Membership) -> dict[str, object]:
-    """Return the change and the meetings whose slips lead to the former port; nothing for those who print none."""
+    """Return template context: the port change, and the meetings whose printed slips point to the old port.
+
+    It is empty unless the user is an organiser or an administrator and the port changed recently.
+    """
     if who.role not in {Role.ORGANISER, Role.ADMINISTRATOR} or not (change := recent_port_change()):
         return {}
     meetings = Meeting.objects.filter(

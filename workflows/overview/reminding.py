@@ -1,4 +1,4 @@
-"""催办: whoever leads the year sees who is late or due next, and reminds whom they choose."""
+"""Manual reminders (催办): whoever leads the year sees who is late or due next, and chooses whom to remind."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -27,7 +27,7 @@ PLEASE = gettext_noop("%(step)s: due on %(date)s. This needs your prompt attenti
 
 @dataclass(frozen=True, slots=True)
 class Awaited:
-    """A to-do of others, and who is expected to do it."""
+    """A to-do that the user is waiting for, with its assignees."""
 
     line: Line
     people: list[Person]
@@ -36,17 +36,17 @@ class Awaited:
 
     @property
     def chat_text(self) -> str:
-        """For the first of the people."""
+        """Return a chat reminder addressed to the first assignee."""
         return self.texts.for_person(self.people[0].name, [self.line.todo])
 
     @property
     def has_account(self) -> bool:
-        """Whether a reminder can reach any of them."""
+        """Return whether any assignee has an account, and so can receive a notice."""
         return any(person.user_id for person in self.people)
 
 
 def awaited(plan: Plan, by: Membership, kinds: Iterable[str] = ()) -> list[Awaited]:
-    """What others have to do by a day of this plan, the earliest first; of a group leader's group only."""
+    """Return other people's dated to-dos in this plan, the earliest first. A group leader sees only the group's."""
     found = dated_todos(plan, by)
     found = found.filter(kind__in=kinds) if kinds else found
     others = _others(found, by)
@@ -57,21 +57,21 @@ def awaited(plan: Plan, by: Membership, kinds: Iterable[str] = ()) -> list[Await
 
 
 def text_for_group(plan: Plan, rows: Iterable[Awaited], until: date | None) -> str:
-    """Return one reminder of all that is due by this day."""
+    """Return one group chat reminder for everything that is due by `until`."""
     due = (row.line.todo for row in rows if until and row.line.todo.due_on and row.line.todo.due_on <= until)
     return ChatTexts(plan.congress, [plan]).for_group(due)
 
 
 def last_reminded(users: Iterable[int]) -> dict[int, date]:
-    """Return the day of the latest reminder that one of these users got, by the primary key of its to-do."""
+    """Return the date of the latest manual reminder to any of these users, by the primary key of its to-do."""
     sent = Notice.objects.filter(user__in=set(users), about__startswith="please:").order_by("pk")
     return {int(about.split(":")[1]): timezone.localdate(at) for about, at in sent.values_list("about", "made_at")}
 
 
 def to_chase(todos: Sequence[Todo], by: Membership) -> int:
-    """How many of `dated_todos` the page of reminders has ticked, or leaves to a call."""
+    """Return how many of these to-dos of other people are overdue or due on the next deadline."""
     own = {role.deputy_id for role in getattr(by.user, "roles_now", None) or by.user.memberships.all()}
-    # another deputy can always be told or called, so their hundreds of accounts are not read
+    # Another deputy can always be notified or telephoned, so there is no need to load hundreds of accounts.
     others = _others([todo for todo in todos if not todo.deputy_id or todo.deputy_id in own], by)
     days = [todo.due_on for todo in todos if todo.due_on and (todo.pk not in others or others[todo.pk])]
     until = _next_of(days)
@@ -89,7 +89,7 @@ def dated_todos(plan: Plan, by: Membership) -> QuerySet[Todo]:
 
 
 def next_day(found: Iterable[Awaited]) -> date | None:
-    """The next day on which something is due; when all is late, the latest."""
+    """Return the next due date from today on, or the latest one if everything is overdue."""
     return _next_of([one.line.todo.due_on for one in found if one.line.todo.due_on])
 
 
@@ -100,7 +100,7 @@ def _next_of(days: list[date]) -> date | None:
 
 @action(REMIND)
 def remind_people(*, plan: Plan, todos: Iterable[int], by: Membership) -> Logged[int]:
-    """Tell the others who have these to-dos (primary keys); each once a day. Returns how many notices."""
+    """Remind the assignees of these to-dos (primary keys), at most once a day. Return the number of notices sent."""
     chosen = set(todos)
     asked = (one for one in awaited(plan, by) if one.line.todo.pk in chosen)
     notices = send([_reminder(one.line, person.user_id) for one in asked for person in one.people if person.user_id])

@@ -1,4 +1,4 @@
-"""The year's results as an Excel table, for the yearly appraisal (county scheme 六、3)."""
+"""Builds the table of a year's results, which offices export to Excel for the annual appraisal."""
 
 from typing import TYPE_CHECKING
 
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 
 def results_table(plan: Plan, reader: Membership) -> "Table":
-    """Heading and rows, one for each deputy the reader sees, in the order of the plan, not a ranking."""
+    """Return the heading and one row for each deputy whom the reader may see, in the plan's order and not by rank."""
     rules = rules_of(plan)
     joined = joined_plans(plan)
     plans, every = [plan, *joined], [rules, *map(rules_of, joined)]

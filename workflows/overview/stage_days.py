@@ -1,4 +1,4 @@
-"""The day on which each stage of a plan was last worked on, from the rows that say so."""
+"""Query expressions that find the date on which each stage of a plan was last worked on."""
 
 from typing import Any
 
@@ -24,7 +24,7 @@ from evaluation.outcomes.appraisal.models import Commendation
 
 PLAN = OuterRef("plan")
 _OF_PLANS_YEAR = Q(congress=OuterRef("plan__congress"), year=OuterRef("plan__year"), term=OuterRef("plan__term"))
-_WORK = sorted({PLAN_ITEM.name, *SETTLING})  # on an item
+_WORK = sorted({PLAN_ITEM.name, *SETTLING})  # the actions that count as work on a rectification item
 
 
 def _latest(rows: QuerySet[Any], field: str) -> Subquery:
@@ -41,9 +41,10 @@ def _recorded(step: Step) -> Subquery:
 
 
 def done_on() -> Case:
-    """For a query of steps. Empty where nothing is on record; the last day so far while the stage goes on."""
+    """Return an annotation for `PlanStep`: the last date on which its stage was worked on, or NULL if none."""
     held = Meeting.objects.filter(state=MeetingState.CLOSED)
-    with_joined = Plan.objects.filter(Q(pk=OuterRef(PLAN)) | Q(part_of=OuterRef(PLAN)))  # a join would read the city's
+    # A subquery, because a join would scan the meetings of a whole city.
+    with_joined = Plan.objects.filter(Q(pk=OuterRef(PLAN)) | Q(part_of=OuterRef(PLAN)))
     days = {
         Stage.INVESTIGATION: _recorded(Step.INVESTIGATION),
         Stage.DRAFTING: _last_day(
@@ -80,6 +81,6 @@ def done_on() -> Case:
 
 
 def still_collects() -> Case:
-    """For a query of steps: it is that of the opinions, and a poster still takes some."""
+    """Return an annotation for `PlanStep`: whether it is the opinions step and a poster still accepts opinions."""
     listed = Assessment.objects.filter(plan=PLAN, participation=Participation.ACTIVE)
     return Case(When(stage=Stage.OPINIONS, then=Exists(with_open_poster(listed))), default=False)

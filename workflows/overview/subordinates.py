@@ -1,4 +1,4 @@
-"""What a superior sees of the congresses below it: progress and what was published, never drafts or opinions."""
+"""Reports on lower congresses to the one above: their progress and published results, never drafts or opinions."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -30,9 +30,9 @@ ABOVE = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM})
 
 @dataclass(frozen=True, slots=True)
 class Subordinate:
-    """One congress with the latest plan that it published. With single meetings alone it has a year and no plan.
+    """A lower congress with the figures of its latest published plan.
 
-    Without either, everything but its name is None.
+    If it held only single meetings, it has a year but no plan. If it has neither, every field but `name` is None.
     """
 
     name: str
@@ -43,7 +43,7 @@ class Subordinate:
     deputies: int | None = None
     accepted: int | None = None
     late: int | None = None
-    due_first: str | None = None  # a kind of to-do
+    due_first: str | None = None  # the kind of the to-do that is due first
     counted: int | None = None
     published: int | None = None
     items_open: int | None = None
@@ -62,9 +62,10 @@ class Subordinate:
 def progress_of_subordinates(
     who: Membership, *, with_results: bool = True, year: int | None = None
 ) -> list[Subordinate]:
-    """The congresses directly below that of the reader that work on this site, in one query.
+    """Return the progress of the congresses directly below the user's that use this site, in one query.
 
-    Each in `year`, else in that of its latest plan. Single meetings count, whether or not they were joined to a plan.
+    The figures are for `year`, or else for the year of each one's latest plan. They include single meetings, whether or
+    not those were joined to a plan.
     """
     if who.congress.level == Level.TOWN:
         return []
@@ -80,13 +81,16 @@ def progress_of_subordinates(
 
 
 def _subordinate(name: str, process: str | None, facts: dict[str, Any]) -> Subordinate:
-    if process == Process.MEETING:  # the plan of one meeting does not stand for the year
+    if process == Process.MEETING:  # a single meeting's title and state do not describe the year
         return Subordinate(name, **facts | dict.fromkeys(("code", "title", "state", "accepted", "due_first")))
     return Subordinate(name, **facts) if process else Subordinate(name)
 
 
 def _in_year(rows: QuerySet[Any], plan: str) -> Combinable:
-    """How many are of the year, by any of its plans and meetings about deputies. `plan`: the path to theirs."""
+    """Return a subquery that counts the `rows` in all of the year's plans and single meetings about deputies.
+
+    `plan` is the lookup path from a row to its plan.
+    """
     of_year = {"year": OuterRef("plan__year"), "subjects": SubjectKind.DEPUTY, "state__in": IN_FORCE}
     return number_of(rows.filter(through(plan, Q(**of_year))), f"{plan}__congress")
 

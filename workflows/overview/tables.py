@@ -1,4 +1,4 @@
-"""Lists over several stages: the deputies of a year, and the congresses below."""
+"""The tables that span several stages: the deputies of a year, and the lower congresses."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from workflows.overview.subordinates import Subordinate
     from workflows.overview.year import Year
 
-    Stage = Callable[[Any, Year], tuple[object, str]]  # (value, "done", "now", "late" or "")
+    Stage = Callable[[Any, Year], tuple[object, str]]  # returns a cell's value and its CSS class, such as "late"
 
 
 def report(assessment: Any, year: Year) -> tuple[object, str]:
@@ -56,7 +56,7 @@ def meeting(assessment: Any, _year: Year) -> tuple[object, str]:
 
 
 def result(assessment: Any, year: Year) -> tuple[object, str]:
-    """Whoever may not read a result learns only that there is one."""
+    """Return the cell for a deputy's result. A user who may not read the result sees only that it was counted."""
     found = getattr(assessment, "result", None)
     if found is None:
         return None, ""
@@ -84,7 +84,7 @@ def items(assessment: Any, _year: Year) -> tuple[object, str]:
 
 
 class StageColumn(Column):
-    """What a deputy has come to in one stage; empty for whoever does not take part any more."""
+    """A column that shows each deputy's state in one stage. It is empty for a deputy who no longer takes part."""
 
     def __init__(self, verbose_name: Any, stage: Stage, **options: Any) -> None:
         super().__init__(verbose_name, **options)
@@ -102,7 +102,7 @@ class StageColumn(Column):
 
 
 class YearTable(Table):
-    """The year at a glance: each deputy × each stage."""
+    """The year's overview, with a row for each deputy and a column for each stage."""
 
     list_key = "overview.year"
     search = subject_search()
@@ -138,7 +138,10 @@ class YearTable(Table):
         self.year, self.title = year, year.plan.title
 
     def complete(self, rows: Sequence[Any]) -> None:
-        """Problems are counted for deputies who have an item or have reported: until then opinions still come in."""
+        """Add to each row whether the user may read its result, and its counts of problems.
+
+        Problems are counted only for deputies who have an item or have reported. Until then, opinions still come in.
+        """
         unrated = {Delivery.WRITTEN} if not self.year.rules.written_on_ballot and self.year.counts["graded"] else ()
         begun = [row for row in rows if row.items_all or getattr(row, "result", None) or row.delivery in unrated]
         accounts = accounts_of(begun) if begun and "items" not in self.year.stages_left_out else {}
@@ -168,7 +171,7 @@ class YearTable(Table):
         return SafeString(" ".join(parts))
 
     def render_opinions(self, record: Any, column: StageColumn) -> object:
-        """Say how many of them the pages of opinions count: those that were collected before the meeting."""
+        """Show the number of opinions and, if it differs, the number collected before the meeting."""
         total = column.render(record, self)
         if total is None or record.opinions_collected == record.opinions_kept:
             return total
@@ -183,7 +186,7 @@ class YearTable(Table):
 
 
 class PartColumn(NumberColumn):
-    """How many of the reporting deputies: 3/9 on the page, 3 in the Excel file."""
+    """A count out of all reporting deputies, shown as 3/9 on the page and as 3 in the Excel file."""
 
     def render(self, value: int | None, record: Subordinate) -> str:  # type: ignore[override]  # called by name
         return f"{value}/{record.deputies}" if value is not None else ""
@@ -193,7 +196,7 @@ class PartColumn(NumberColumn):
 
 
 class SubordinatesTable(Table):
-    """What the congresses below have come to; a congress without a plan is a line with empty cells."""
+    """The progress of the lower congresses. A congress without a plan has empty cells."""
 
     list_key = "overview.subordinates"
     title = _("Lower-level congresses")

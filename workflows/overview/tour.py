@@ -41,18 +41,18 @@ from voting.models import Poll
 from voting.queries.figures import turnout
 from voting.states import Role, State
 
-# -- The meeting of the demonstration's tour: made-up people take every step but the visitor's own vote.
+# -- The tour's meeting. Fictitious people do everything except cast the visitor's own vote.
 
 
 TITLE = "代表述职评议会（演示）"
 REPORTING = ("柳一", "石二", "乔三")
-OFFICERS = {"简如一": (Role.CHIEF, "271828"), "郑无私": (Role.SCRUTINEER, "314159")}  # with their PINs
-# the other voters' ballots: for each name, the place of its grade on the scale
+OFFICERS = {"简如一": (Role.CHIEF, "271828"), "郑无私": (Role.SCRUTINEER, "314159")}  # name → role and PIN
+# The other voters' ballots. Each digit is the index of the grade for one name in REPORTING.
 BALLOTS = ("000",) * 8 + ("001",) * 5 + ("011",) * 3 + ("012", "102", "122")
 
 
 def open_meeting(*, by: Membership) -> tuple[Meeting, str]:
-    """A meeting whose vote is open, and the one slip that is not used yet."""
+    """Create a meeting with an open vote and cast the other ballots. Return it and the secret of the visitor's slip."""
     outline = Outline(
         title=TITLE,
         starts_at=timezone.localtime().replace(second=0, microsecond=0),
@@ -83,7 +83,7 @@ def open_meeting(*, by: Membership) -> tuple[Meeting, str]:
 
 
 def go_on(*, meeting: Meeting, by: Membership, until: str = "") -> None:
-    """Take the steps that are left before one of the kind `until`. The visitor may have taken some on the run sheet."""
+    """Do the run sheet's remaining steps, stopping before one of the kind `until`. The visitor may have done some."""
     while (step := open_step(meeting)) and step.kind != until and (poll := poll_of(meeting)):
         if step.kind == steps.CLOSE_VOTE:
             end_vote(meeting=meeting, first=_scrutineers(poll)[0], by=by)
@@ -93,7 +93,7 @@ def go_on(*, meeting: Meeting, by: Membership, until: str = "") -> None:
             confirm(meeting=meeting, first=first, second=second, by=by)
         elif step.kind == steps.ANNOUNCE:
             announce_results(meeting=meeting, by=by)
-            turn_wall(meeting=meeting, page=len(REPORTING) + 1, by=by)  # all in one table
+            turn_wall(meeting=meeting, page=len(REPORTING) + 1, by=by)  # the last page shows all results in one table
         if open_step(meeting) == step:
             do_step(meeting=meeting, step=step.key, by=by)
         meeting.refresh_from_db()
@@ -105,21 +105,21 @@ def _scrutineers(poll: Poll) -> tuple[OfficerPin, OfficerPin]:
     return first, second
 
 
-# -- The demonstration's tour: hold a meeting, vote on a phone, see the hall screen, open the documents.
+# -- The tour's page: hold a meeting, vote on a phone, see the hall screen, open the documents.
 
 
-SLIP = "tour_slip"  # in the session: the code of the meeting, and the visitor's slip for it
+SLIP = "tour_slip"  # the session key for the meeting's code and the visitor's slip
 
 
 @never_cache
 @require_http_methods(["GET", "POST"])
 def tour(request: MemberRequest) -> HttpResponse:
-    """Only in a made-up office, since it casts made-up ballots."""
+    """Show the tour and run its steps. It casts fictitious ballots, so it exists only in a demonstration office."""
     if not may_take_tour(request.membership):
         raise Http404
     toured = single_meetings(request.membership).filter(title=TITLE)
     meeting = toured.filter(state=MeetingState.UNDER_WAY).first()
-    if request.htmx and "ballot" in _facts(request, meeting):  # the page asks whether the visitor has voted
+    if request.htmx and "ballot" in _facts(request, meeting):  # the page polls until the visitor has voted
         return HttpResponse(status=HTTPStatus.NO_CONTENT)
 
     def take_step(*, by: Membership) -> None:
@@ -130,7 +130,7 @@ def tour(request: MemberRequest) -> HttpResponse:
             opened, slip = open_meeting(by=by)
             request.session[SLIP] = [opened.code, slip]
         elif "announce" in request.POST and meeting:
-            go_on(meeting=meeting, by=by, until=steps.CLOSE)  # the hall screen shows the result until then
+            go_on(meeting=meeting, by=by, until=steps.CLOSE)  # the hall screen shows the result until closing
         elif "close" in request.POST and meeting:
             go_on(meeting=meeting, by=by)
 
@@ -145,7 +145,7 @@ def _is_voting(meeting: Meeting | None) -> bool:
 
 
 def _slip(request: MemberRequest, meeting: Meeting | None) -> str:
-    """The visitor's; "" in another browser than the one that began the meeting."""
+    """Return the secret of the visitor's slip, or "" if the meeting was started in another browser."""
     code, slip = request.session.get(SLIP, ("", ""))
     return slip if meeting and code == meeting.code else ""
 

@@ -56,9 +56,9 @@ from workflows.processes import tasks_of
 
 @require_safe
 def my_todos(request: MemberRequest) -> HttpResponse:
-    """What I do next in all my roles, whom I wait for, and how far the year has come."""
+    """Show the home page: the user's to-dos in all roles, whom they are waiting for, and the year's progress."""
     who, today = request.membership, timezone.localdate()
-    if who.role == Role.AUDITOR:  # is asked for nothing, and reads one page
+    if who.role == Role.AUDITOR:  # an auditor has no to-dos and reads only the audit log
         return redirect("event_log")
     home = HomePage(who, request.memberships, today, lists_all=request.GET.get("show") == "all")
     onboarding = (
@@ -66,9 +66,10 @@ def my_todos(request: MemberRequest) -> HttpResponse:
     )
     is_above = who.role in ABOVE
     problems = [sign for sign in health_checks() if not sign.well] if CREATE_CONGRESS.role_may(who) else []
-    a_day_ago = timezone.now() - timedelta(days=1)  # nobody is asked for a download on their first day
+    a_day_ago = timezone.now() - timedelta(days=1)  # new administrators are not asked for a backup on their first day
     settled = [by for by in request.memberships if by.role == Role.ADMINISTRATOR and by.user.date_joined < a_day_ago]
-    next_year = onboarding[0] if len(onboarding) == 1 else None  # the one step of an office that has had a year
+    # An office that has had a year before gets a single step.
+    next_year = onboarding[0] if len(onboarding) == 1 else None
     facts = {
         "home": home,
         "next_year": next_year,
@@ -76,7 +77,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         "single": home_card(who),
         "newcomer": newcomer(who, home.years),
         "today": today,
-        # under the office's own year, the card is fetched when the reader scrolls to it
+        # If the office has a year of its own, the card of lower congresses loads when it is scrolled into view.
         "subordinates_later": is_above and any(vars(year.plan)["has_subordinates"] for year in home.years),
         "subordinates": progress_of_subordinates(who, with_results=False) if is_above and not home.years else [],
         **_steps(onboarding),
@@ -100,7 +101,7 @@ def _steps(onboarding: list[OnboardingStep]) -> dict[str, object]:
 @require_safe
 @only_for(Role.ORGANISER)
 def start_year(request: MemberRequest) -> HttpResponse:
-    """The steps to a running year, for an office that has chosen this on its home page."""
+    """Show the steps for setting up an annual plan."""
     who = request.membership
     draft = HomePage(who, (), timezone.localdate()).draft
     return render(request, "workflows/start_year.html", _steps(onboarding_steps(who, draft)))
@@ -114,7 +115,7 @@ def bring_in_records(request: MemberRequest) -> HttpResponse:
 
 @require_safe
 def health(request: MemberRequest) -> HttpResponse:
-    """For who looks after the program; `health.HealthMiddleware` tells the same to other programs."""
+    """Show the system status to an administrator. Monitoring programs use `health.HealthMiddleware` instead."""
     if (administrator := administrator_of(request)) is None:
         raise Http404
     signs = [*health_checks(), *further_signs(may_back_up=backup_keeper_of(request) is not None), *document_signs()]
@@ -125,10 +126,10 @@ READERS = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.GR
 
 
 def plan_of(request: MemberRequest, code: str) -> Plan:
-    """The plan behind a code, if this reader has a year at a glance. Raises Http404."""
+    """Return the plan with this code. Raise Http404 unless the user may see its overview."""
     if request.membership.role not in READERS:
         raise Http404
-    reminds = REMIND.flag(request.membership)  # whether the page has the button
+    reminds = REMIND.flag(request.membership)  # whether to show the reminder button
     plans = plans_seen_by(request.membership).select_related("term")
     plans = plans.annotate(reminds=reminds, is_deploying=is_deploying(), has_joined=has_joined())
     return get_object_or_404(plans, code=code)
@@ -137,7 +138,7 @@ def plan_of(request: MemberRequest, code: str) -> Plan:
 @require_safe
 @only_for(*READERS)
 def year(request: MemberRequest) -> HttpResponse:
-    """The year that runs now, else the latest; where there is none, the list of plans says what to do."""
+    """Redirect to the running year, or else the latest one, or else the list of plans."""
     own = plans_seen_by(request.membership).filter(congress=request.membership.congress_id)
     over = (
         own.exclude(process__in=NO_YEAR)
@@ -152,7 +153,7 @@ def year(request: MemberRequest) -> HttpResponse:
 @vary_on_headers("HX-Request")
 @only_for(*ABOVE)
 def subordinates(request: MemberRequest) -> HttpResponse:
-    """One year of the congresses below: the sum of their returns, and how far those on this site have come."""
+    """Show one year of the lower congresses: the sum of their returns, and the progress of those on this site."""
     if request.htmx:
         progress = progress_of_subordinates(request.membership, with_results=False)
         return render(request, "workflows/subordinates_card.html", {"subordinates": progress})
@@ -191,7 +192,7 @@ def year_of(request: MemberRequest, code: str) -> HttpResponse:
     shown = Year(plan, request.membership, asked, dated)
     facts = {
         "desk": desk,
-        "stages": partial(stage_rows, shown, desk) if desk else (),  # an export needs none
+        "stages": partial(stage_rows, shown, desk) if desk else (),  # lazy, because an export does not need it
         "deploying": deploying,
         "year": shown,
         "to_chase": to_chase(dated, request.membership) if dated else 0,
@@ -203,7 +204,7 @@ def year_of(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_safe
 def year_charts(request: MemberRequest, code: str) -> HttpResponse:
-    """The year on one page to hand upward, and its pictures with their figures."""
+    """Show the year's one-page summary for the higher level, and its charts with their figures."""
     plan = plan_of(request, code)
     charts = YearCharts(Year(plan, request.membership))
     facts = {"plan": plan, "page": YearPage(charts), "charts": list(charts), "pdf": can_make_pdf()}
@@ -212,13 +213,13 @@ def year_charts(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_safe
 def year_page(request: MemberRequest, code: str, kind: str) -> HttpResponse:
-    """That page as a picture (svg), or as PDF."""
+    """Return the year's one-page summary as SVG or PDF."""
     return as_picture(YearPage(YearCharts(Year(plan_of(request, code), request.membership))).svg(), kind)
 
 
 @require_safe
 def year_picture(request: MemberRequest, code: str, name: str) -> HttpResponse:
-    """One of the pictures, to be saved."""
+    """Return one of the year's charts as an SVG file."""
     charts = dict(YearCharts(Year(plan_of(request, code), request.membership)))
     if name not in charts:
         raise Http404
@@ -227,7 +228,7 @@ def year_picture(request: MemberRequest, code: str, name: str) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def remind_people(request: MemberRequest, code: str) -> HttpResponse:
-    """Whom to remind of what: all who are late or due next are ticked, and nothing is sent before the button."""
+    """Show who can be reminded, with those late or due next already ticked. On POST, send the reminders."""
     plan = plan_of(request, code)
     REMIND.check(request.membership, plan)
     if request.method == "POST":
@@ -241,14 +242,15 @@ def remind_people(request: MemberRequest, code: str) -> HttpResponse:
             )
         return redirect("my_todos")
     found = awaited(plan, request.membership, request.GET.getlist("kind"))
-    until = date.max if "kind" in request.GET else next_day(found)  # that button counts all who are asked for it
+    # With `?kind=`, all to-dos of that kind are ticked, to match the count on the button that led here.
+    until = date.max if "kind" in request.GET else next_day(found)
     facts = {"plan": plan, "awaited": found, "until": until, "can_send": any(one.has_account for one in found)}
     return render(request, "workflows/remind.html", facts | {"chat_text": text_for_group(plan, found, until)})
 
 
 @require_safe
 def export_results(request: MemberRequest, code: str) -> HttpResponse:
-    """The year's results for the yearly appraisal and the choice of best deputies."""
+    """Export the year's results to Excel, for the annual appraisal and the choice of outstanding deputies."""
     plan = plan_of(request, code)
     if plan.congress_id != request.membership.congress_id:
         raise Http404

@@ -1,4 +1,4 @@
-"""Whom somebody waits for: what others have to do, with their names and telephones."""
+"""Finds what a user is waiting for: other people's to-dos, with their names and telephone numbers."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -28,28 +28,31 @@ from workflows.kinds import PRIVATE
 from workflows.overview.chat_texts import REPORTS, ChatTexts
 from workflows.overview.people import Addressee, Person, addressee_of, people_behind
 
-SHOWN = 5  # people of each sort; the page of the year has all
+SHOWN = 5  # people named for each kind of to-do; the year's page lists all
 
 
 @dataclass(frozen=True, slots=True)
 class Waiting:
-    """One thing that others have still to do. `of`: how many had to, where it is known."""
+    """Other people's open to-dos of one kind in one plan.
+
+    `missing` is the number of those to-dos. `of` is the number of reports expected in all, and 0 for other kinds.
+    """
 
     plan: Plan
     kinds: tuple[str, ...]
     shown: list[Person]
-    awaited: int  # people, shown or not
+    awaited: int  # the number of people, including those not shown
     missing: int
     due_on: date | None
     of: int = 0
     reminds: bool = False
-    deputy_id: int | None = None  # whom the first to-do asks
-    days: tuple[date | None, ...] = ()  # of each person shown; empty if `due_on` holds for all
-    chat_text: str = ""  # for the group, if the reader may remind
+    deputy_id: int | None = None  # the deputy to whom the first to-do is assigned
+    days: tuple[date | None, ...] = ()  # each shown person's deadline; empty if all have `due_on`
+    chat_text: str = ""  # a reminder for the group chat, if the user may send reminders
 
     @property
     def rows(self) -> list[tuple[Person, date | None]]:
-        """Each person shown, with a deadline only where it is not the same for all."""
+        """Return (person, deadline) for each person shown. The deadline is None if it is the same for all."""
         return list(zip_longest(self.shown, self.days))
 
     @property
@@ -62,7 +65,7 @@ class Waiting:
 
     @property
     def ledger_url(self) -> str:
-        """The sheet on which the office records what is awaited."""
+        """Return the URL of the page on which the office enters these measures or their progress."""
         return reverse("progress_sheet" if CARRY_OUT.name in self.kinds else "measures_sheet", args=[self.plan.code])
 
     @property
@@ -75,7 +78,7 @@ class Waiting:
 
 
 def awaited_by(who: Membership) -> Q:
-    """The deputies for whose reports `who` waits."""
+    """Return a Q that selects the assessments whose reports `who` is waiting for."""
     taking_part = Q(participation=Participation.ACTIVE)
     if who.role == Role.GROUP_LEADER:
         return taking_part & Q(group=who.group_id)
@@ -83,9 +86,10 @@ def awaited_by(who: Membership) -> Q:
 
 
 def todos_seen_by(mine: Iterable[Membership], under_way: Iterable[Plan]) -> list[Any]:
-    """The to-dos of these plans as named tuples, since there are hundreds; the earliest first.
+    """Return to-dos of these plans as named tuples, the earliest first.
 
-    Those that concern the person behind `mine` are `seen`. Of the others one of each kind says where the year stands.
+    All those that concern the user's memberships are included, with `seen` true. Of the rest, one of each kind is
+    included, which is enough to tell the stages under way.
     """
     seen = reduce(or_, map(_seen, mine))
     todos = Todo.objects.filter(period__in=[period_of(plan) for plan in under_way]).exclude(kind__in=PRIVATE)
@@ -96,7 +100,7 @@ def todos_seen_by(mine: Iterable[Membership], under_way: Iterable[Plan]) -> list
 
 
 def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan]) -> list[Waiting]:
-    """These to-dos of other people, by sort. The plans know `asked` and `reminds`."""
+    """Group other people's to-dos by plan and kind. The plans must be annotated with `asked` and `reminds`."""
     plans: dict[str, Any] = {period_of(plan): plan for plan in under_way}
     sorts: dict[tuple[str, tuple[str, ...]], list[Todo]] = defaultdict(list)
     for todo in todos:
@@ -126,7 +130,10 @@ def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan
 
 
 def _to_look_up(todos: list[Todo]) -> tuple[list[Todo], int]:
-    """The earliest to-do of each addressee, but of deputies only the first few; and how many deputies are left."""
+    """Return the earliest to-do of each assignee, and the number of deputies left out.
+
+    Deputies are included only among the first `SHOWN` assignees.
+    """
     each: dict[Addressee, Todo] = {}
     for todo in todos:
         each.setdefault(addressee_of(todo), todo)
@@ -135,9 +142,10 @@ def _to_look_up(todos: list[Todo]) -> tuple[list[Todo], int]:
 
 
 def _seen(who: Membership) -> Q:
-    """Whose work concerns them: the office sees everybody's, a leader the group's, a deputy what is about them.
+    """Return a Q for the to-dos that concern this membership.
 
-    But for a voter's dispute: the moment at which it comes could tell who raised it.
+    The office sees all, a group leader those of the group, and a deputy those about the deputy. A voter's dispute is
+    hidden from the deputy, because its timing could reveal who raised it.
     """
     if who.role in (Role.ORGANISER, Role.PRESIDIUM):
         return Q(congress=who.congress_id)

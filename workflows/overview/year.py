@@ -1,4 +1,4 @@
-"""The year at a glance: each deputy × each stage, in a number of queries that does not grow with either."""
+"""Computes the overview of an annual plan. The number of queries does not grow with its deputies or stages."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
@@ -44,7 +44,10 @@ OVER = DONE
 
 
 def stages_asked(plans: Sequence[Plan], todos: Iterable[Any] | None = None) -> dict[int, set[str]]:
-    """Plan → the stages of which somebody has something to do. `todos`: one of each kind, if they are known."""
+    """Return the stages that have open to-dos, by plan ID.
+
+    To save a query, pass `todos` that include at least one of each open kind.
+    """
     periods = {plan.pk: period_of(plan) for plan in plans}
     if todos is None:
         stored = Todo.objects.filter(period__in=periods.values()).order_by()
@@ -55,7 +58,7 @@ def stages_asked(plans: Sequence[Plan], todos: Iterable[Any] | None = None) -> d
 
 
 def steps_with_days() -> "Prefetch[Any]":
-    """For `prefetch_related`: all that the line of a year needs, in one query."""
+    """Return a prefetch of a plan's steps, annotated with everything that the timeline of stages needs."""
     return Prefetch("steps", _dated_steps())
 
 
@@ -63,7 +66,7 @@ def _dated_steps() -> QuerySet[PlanStep]:
     return _steps_asking(*((name, kind[1]) for name, kind in kinds().items())).all()
 
 
-@cache  # the query, never its answer: it is slow to build
+@cache  # caches the queryset, which is slow to build, and never its results
 def _steps_asking(*stages_of_kinds: tuple[str, str]) -> QuerySet[PlanStep]:
     by_stage = defaultdict(list)
     for kind, stage in stages_of_kinds:
@@ -90,14 +93,15 @@ def _steps_asking(*stages_of_kinds: tuple[str, str]) -> QuerySet[PlanStep]:
 
 
 class Year:
-    """A plan as its overview shows it to one reader. A superior congress sees progress and what was published."""
+    """The overview of an annual plan for one user. A higher congress sees only progress and published results."""
 
     def __init__(
         self, plan: Plan, reader: Membership, asked: set[str] | None = None, dated: Sequence[Todo] | None = None
     ) -> None:
-        """`plan`: one of `plans_seen_by(reader)`.
+        """`plan` must be one of `plans_seen_by(reader)`.
 
-        If they are known already: `asked`, the stages with open to-dos; `dated`, the reader's view of those with a day.
+        The optional arguments save queries: `asked` holds the stages with open to-dos, and `dated` the to-dos with a
+        due date that the reader may see.
         """
         self._dated = dated
         self.plan, self.reader, self._known = plan, reader, asked
@@ -107,13 +111,13 @@ class Year:
 
     @cached_property
     def schedule(self) -> dict[str, tuple[date, date]]:
-        if not self._dated_steps:  # a draft
+        if not self._dated_steps:  # a draft has no steps yet
             return schedule_of(self.plan)
         return {step.stage: (step.starts_on, step.due_on) for step in self._dated_steps if step.due_on}
 
     @cached_property
     def _dated_steps(self) -> list[Any]:
-        is_read = all(hasattr(step, "due_on") for step in self.steps)  # by `steps_with_days`
+        is_read = all(hasattr(step, "due_on") for step in self.steps)  # prefetched by `steps_with_days`
         return self.steps if is_read else list(_dated_steps().filter(plan=self.plan, is_taken=True))
 
     @cached_property
@@ -122,18 +126,18 @@ class Year:
 
     @cached_property
     def listed(self) -> list[Stage]:
-        """A year that was sealed before a step was defined does not have that step."""
+        """Return the stages to show. A sealed year omits steps that were added to the flow after it was sealed."""
         later = {step.stage for step in unrecorded(self.plan)} if self.plan.state in SEALED else ()
         return [stage for stage in listed_stages(self.plan) if stage not in later]
 
     @property
     def lacking_steps(self) -> set[str]:
-        """The names of the definition's steps that the plan's rules leave out."""
+        """Return the names of the flow's steps that the plan's rules leave out."""
         return {step.name for step in steps_in(flow_of(self.plan)) if not step.applies(self.rules)}
 
     @property
     def stages_left_out(self) -> list[str]:
-        """Columns of `YearTable` that the plan, or a reader from outside, does not have."""
+        """Return the columns of `YearTable` to hide, because the plan lacks the stage or the reader may not see it."""
         opinions = Stage.OPINIONS in self.listed and self.inside
         items = Stage.RECTIFICATION in self.listed
         shown = {"report": Stage.DRAFTING in self.listed, "opinions": opinions}
@@ -142,7 +146,7 @@ class Year:
 
     @cached_property
     def _seen(self) -> Q:
-        """With the deputies of joined meetings, who stand for their entry on the year's own list."""
+        """Return a Q for the assessments that the reader sees. One in a joined meeting replaces the year's own."""
         return own_part(self.reader) & counted_in(self.plan)
 
     @property
@@ -155,12 +159,12 @@ class Year:
 
     @property
     def lines(self) -> QuerySet[Assessment]:
-        """The deputies, late ones first, in one query. `YearTable` adds what only the rows of its page need."""
+        """Return the rows for `YearTable`, late deputies first. The table adds further values for the current page."""
         return _lines(self._seen, subject_is_late(), self._escalated)
 
     @cached_property
     def stages(self) -> list[dict[str, object]]:
-        """The stage line: a stage is over when the last deputy has passed it, and late when it has a late to-do."""
+        """Return the timeline of stages. A stage is done when every deputy has passed it, and late if a to-do is."""
         states = {stage: self._state(stage) for stage in self.listed}
         return [
             {
@@ -175,7 +179,7 @@ class Year:
 
     @cached_property
     def has_only_offers_left(self) -> bool:
-        """Whether all that the plan demands is done, and it stays open only for a stage that is on offer."""
+        """Return whether all required stages are done, so that the plan is open only for an optional one."""
         if self.plan.state not in (PlanState.RUNNING, PlanState.SEALED) or set(self.rules.demanded) >= set(
             ENTERED_ELSEWHERE
         ):
@@ -183,7 +187,7 @@ class Year:
         return all(stage["state"] == "done" or stage["is_on_offer"] for stage in self.stages)
 
     def _still_open(self) -> str:
-        """Return what stands in place of “done” while items outlast their stage, or where there never was one."""
+        """Return a note for the finished rectification stage if items are open or carried over, or none was listed."""
         if self.inside and Stage.RECTIFICATION not in self.plan.on_paper and not self._has_items:
             return _("No items listed")
         count = max((step.open_items for step in self._dated_steps), default=0) if self.inside else 0
@@ -197,7 +201,10 @@ class Year:
         return any(step.has_items for step in self._dated_steps)
 
     def _done_on(self, stage: Stage) -> date | None:
-        """Never the planned day: where nothing is on record, none."""
+        """Return the day on which the stage was really done, or None if none is recorded.
+
+        It is never the planned day.
+        """
         recorded = (step.done_on for step in self._dated_steps if step.stage == stage)
         return stages_on_paper(self.plan).get(stage) or next(recorded, None)
 
@@ -206,7 +213,7 @@ class Year:
         return stages_asked([self.plan])[self.plan.pk] if self._known is None else self._known
 
     def is_passed(self, stage: Stage) -> bool:
-        """Whether the process has gone through the steps of the stage, and no round waits at or before them."""
+        """Return whether the process has passed the stage's steps in every round."""
         waiting = {step.name for step in self._dated_steps if step.waits}
         node = flow_of(self.plan).instance.node
         return bool(self._dated_steps) and all(
@@ -216,7 +223,10 @@ class Year:
         )
 
     def _state(self, stage: Stage) -> str:
-        """A stage in which somebody is asked goes on, also before its turn or after it. Else the process says."""
+        """Return the stage's state: "next", "now", "late" or "done".
+
+        A stage with open to-dos is under way, even out of turn. Otherwise the position of the process decides.
+        """
         last, steps = self._last(stage), [step for step in self._dated_steps if step.stage == stage]
         if stage in self._asked:
             is_past = last and last < self.today and stage not in self.plan.on_paper
@@ -226,21 +236,24 @@ class Year:
         is_done_early = stage in self.plan.on_paper or (stage in ENTERED_ELSEWHERE and self._done_on(stage))
         if is_done_early or self.plan.state == PlanState.FINISHED or self.is_passed(stage):
             return "done"
-        if self.plan.state == PlanState.RUNNING and self._done_on(stage):  # for some deputies
+        if self.plan.state == PlanState.RUNNING and self._done_on(stage):  # done for some deputies only
             return "now"
         if (steps and steps[0].is_strict and not steps[0].was_reached) or not is_demanded(self.plan, stage):
             return "next"
-        # reports are reviewed as they come in: without days of its own the review begins with the drafting
+        # Reports are reviewed as they arrive, so a review stage without dates uses those of the drafting stage.
         days = self.schedule.get(stage) or (self.schedule.get(Stage.DRAFTING) if stage == Stage.REVIEW else None)
         return "now" if self._asked and days and days[0] <= self.today <= days[1] else "next"
 
     def _past_its_day(self, stage: Stage) -> str:
-        """Return "late" only if a to-do of the stage is. Extensions, measures and replies have days of their own."""
+        """Return the state of a stage that has open to-dos after its last day.
+
+        It is "late" only if a to-do is overdue, because extensions, measures and replies have their own deadlines.
+        """
         if any(step.stage == stage and step.first_due and step.first_due < self.today for step in self._dated_steps):
             return "late"
         if stage != Stage.RECTIFICATION:
             return "now"
-        step = self._dated_steps[0]  # each has the plan's figures
+        step = self._dated_steps[0]  # every step carries the same annotation for the plan
         return "now" if step.has_undated_measure or self.plan.is_review else "done"
 
     def _last(self, stage: Stage) -> date | None:
@@ -249,7 +262,10 @@ class Year:
 
     @cached_property
     def _counted_ends(self) -> dict[Stage, date | None]:
-        """Of running stages whose limit counts from a real day: the next feedback, and the last deputy's work."""
+        """Return the deadlines of running stages that count from an event instead of following the schedule.
+
+        For feedback this is the next one due. For rectification it is that of the deputy who was told last.
+        """
         ends: dict[Stage, date | None] = {}
         if self.rules.feedback_days and Stage.FEEDBACK in self._asked:
             owed = Todo.objects.filter(period=period_of(self.plan), kind__in=[GIVE_RESULT.name, HAND_OVER.name])
@@ -271,7 +287,7 @@ class Year:
 
     @property
     def accepted_label(self) -> str:
-        """Reports that were reviewed on paper are counted only once they are entered."""
+        """Return the label for the count of reports. Reports reviewed on paper count only once they are entered."""
         return _("Reports entered") if has_reports_on_paper(self.plan) else _("Reports accepted")
 
     @property
@@ -290,7 +306,7 @@ class Year:
 
     @property
     def next_day(self) -> date | None:
-        """That of the next to-do; or of the report upward if it comes first, although nobody is asked for it yet."""
+        """Return the next deadline, or that of the report to the higher level if it is earlier and still to be met."""
         if self.next_deadline is None:
             return None
         day, upward = self.next_deadline[0], self._last(Stage.REPORTING)
@@ -298,7 +314,7 @@ class Year:
 
     @cached_property
     def next_deadline(self) -> tuple[date, int] | None:
-        """The next day on which something is due, and how many to-dos are due by then, late ones included."""
+        """Return the next due date and the number of to-dos due by then, including overdue ones."""
         if not self.inside:
             return None
         whose = Q(group=self.reader.group_id) if self.reader.role == Role.GROUP_LEADER else Q()
@@ -310,8 +326,10 @@ class Year:
 
 
 def _lines(seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment]:
-    """Counted line by line: joined, opinions and items would multiply, and a database without fresh statistics could
-    take minutes over a large congress.
+    """Return the assessments with their counts, each from a subquery.
+
+    Joining opinions and items would multiply the rows, which can take minutes for a large congress if the database's
+    statistics are stale.
     """
     places = AgendaItem.objects.filter(assessment=OuterRef("pk"), meeting__practice_of=None)
     places = places.order_by("-meeting__starts_at", "-pk")

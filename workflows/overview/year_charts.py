@@ -1,4 +1,4 @@
-"""The year as pictures: how far each stage is, what was said, how people were graded, what is overdue."""
+"""Builds the data for a year's charts: progress, topics of opinions, grades, coverage and rectification."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
@@ -31,21 +31,21 @@ from evaluation.cycle.result.presenters.result import chart_of
 from workflows.overview.year import OVER, Year
 
 Chart = dict[str, Any]
-MOST_BARS = 40  # beyond, a bar a deputy is no picture any more
+MOST_BARS = 40  # with more deputies than this, the chart has a bar per group
 YEARS = 3
-MOST_IN_WORK = 3  # named on the page
+MOST_IN_WORK = 3  # how many open problems the one-page summary names
 REACHED = ("ink", "g0")
 
 
 class YearCharts:
-    """All pictures of a year for one reader, each with what the reader may see and no more."""
+    """All charts of a year, limited to the data that one user may see."""
 
     def __init__(self, year: Year) -> None:
         self.year, self.plan, self.reader = year, year.plan, year.reader
 
     @cached_property
     def progress(self) -> Chart:
-        """How many deputies have come through each stage."""
+        """Return the chart of how many deputies have completed each stage."""
         counts = self.year.counts
         of, rated = counts["deputies"], counts["rated"]
         reached = [(self.year.accepted_label, counts["accepted"], of)]
@@ -65,16 +65,16 @@ class YearCharts:
 
     @cached_property
     def topics(self) -> Chart:
-        """What the opinions are about. A superior congress and a deputy see none."""
+        """Return the chart of the opinions' topics. It is empty for a deputy or a higher congress."""
         found = self.opinions.order_by().values_list("tags").annotate(times=Count("pk"))
         return topics_chart(Counter(tag for tags, times in found for tag in tags * times))
 
     @cached_property
     def results(self) -> list[Result]:
-        """Those that the reader may see, in the order of the agenda."""
+        """Return the results that the user may see, in the order of the agenda."""
         if not self.year.counts["graded"]:
             return []
-        # scores and ranks of another ballot have no place on the same axis
+        # Scores and ranks from a different kind of ballot cannot share the chart's axis.
         alike = Q(assessment__plan__in=counting_in(self.plan).values("pk"), standing_json__isnull=True)
         shown_here = Q(assessment__plan=self.plan) | (alike if self.year.rules.is_plain_vote else Q())
         seen = results.visible_to(self.reader).filter(shown_here).select_related(None)
@@ -92,7 +92,7 @@ class YearCharts:
 
     @cached_property
     def left_out(self) -> str:
-        """The note on every picture of results that lacks the reader's own."""
+        """Return the note for charts that omit the user's own result, or "" if nothing is omitted."""
         return results.left_out_note(self.results)
 
     def _noted(self, chart: Chart | None) -> Chart | None:
@@ -102,9 +102,9 @@ class YearCharts:
 
     @cached_property
     def grades(self) -> Chart | None:
-        """The ballots of each deputy in the order of the agenda; of many deputies the grades of each group."""
+        """Return the chart of each deputy's votes or, if there are many deputies, of each group's grades."""
         if len(self.results) <= MOST_BARS:
-            for result in self.results:  # the headline reads the plan's rule
+            for result in self.results:  # saves queries: the chart's title reads each plan's rules
                 if result.assessment.plan_id == self.plan.pk:
                     result.assessment.plan = self.plan
             return self._noted(chart_of(self.results))
@@ -116,7 +116,7 @@ class YearCharts:
 
     @cached_property
     def years(self) -> Chart | None:
-        """How many deputies got which grade, year by year; from the second year on."""
+        """Return the chart of grades over the last three years, or None if fewer than two years have grades."""
         seen = results.visible_to(self.reader).exclude(grade="")
         years = (self.plan.year - YEARS + 1, self.plan.year)
         seen = seen.filter(assessment__plan__congress=self.plan.congress_id, assessment__plan__year__range=years)
@@ -127,7 +127,7 @@ class YearCharts:
         return self._noted(self._graded(counted, _("Year"))) if len(counted) > 1 else None
 
     def _graded(self, counted: dict[str, Counter[str]], head: str) -> Chart | None:
-        """How many deputies of each row got which grade."""
+        """Return a chart of how many deputies in each row got each grade, or None if there are no grades."""
         scale = list(dict.fromkeys([*self.year.rules.scale, *(grade for given in counted.values() for grade in given)]))
         looks = dict(zip(scale, patterns_of(len(scale)), strict=True))
         series = [grade for grade in scale if grade and any(grade in given for given in counted.values())]
@@ -155,7 +155,7 @@ class YearCharts:
 
     @cached_property
     def coverage(self) -> Chart:
-        """Who has reported in this term."""
+        """Return the chart of how many deputies of each group have reported in this term."""
         group = self.reader.group_id if self.reader.role == Role.GROUP_LEADER else None
         found = covered(self.plan, group) if self.year.inside else []
         done, of = sum(done for _name, done, _of in found), sum(of for _name, _done, of in found)
@@ -166,7 +166,7 @@ class YearCharts:
 
     @cached_property
     def rectification(self) -> Chart:
-        """A bar a group, of all the problems that were raised; none in a plan without rectification."""
+        """Return the chart of the problems raised, with a bar for each group. It is empty without rectification."""
         lists = rectification.lists_visible_to(self.reader).filter(with_step(Stage.RECTIFICATION), plan=self.plan)
         rows = overview.of_groups(lists, self.plan.congress.name)
         counts, chart = total_of(row.counts for row in rows), overview.chart_of(rows, _("Group"))
@@ -185,13 +185,13 @@ class YearCharts:
 
     @property
     def solved(self) -> tuple[int, int]:
-        """How many problems are solved, and how many there are."""
+        """Return the number of problems solved and the number of all problems."""
         rows = [numbers for _name, numbers in self.rectification["rows"]]
         return sum(numbers[0] for numbers in rows), sum(map(sum, rows))
 
     @property
     def in_work(self) -> list[str]:
-        """The problems that are still being solved, the most urgent first."""
+        """Return the texts of the most urgent problems that are still open."""
         found = rectification.visible_to(self.reader).filter(assessment__plan=self.plan).exclude(state__in=OVER)
         return [
             item.problem
@@ -199,14 +199,14 @@ class YearCharts:
         ]
 
     def __iter__(self) -> Iterator[tuple[str, Chart]]:
-        """(name, chart) of those that have anything to show."""
+        """Yield (name, chart) for each chart that has data."""
         names = ("progress", "grades", "topics", "rectification", "coverage", "years")
         drawn = ((name, getattr(self, name)) for name in names)
         return ((name, chart) for name, chart in drawn if chart and chart["rows"])
 
 
 def _reached(title: str, head: str, rows: Iterable[tuple[str, int, int]]) -> Chart:
-    """How much of a whole is reached: (label, done, of)."""
+    """Return a progress chart from rows of (label, completed, total)."""
     series = [_("Completed"), _("Not completed")]
     parts = [(label, [done, of - done]) for label, done, of in rows]
     return {"title": title, "head": head, "series": series, "patterns": REACHED, "whole": True, "rows": parts}

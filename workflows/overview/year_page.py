@@ -1,4 +1,4 @@
-"""A year on one page to hand upward: four figures and what the pictures of the year say, drawn on A4."""
+"""Draws a year's summary for the higher level on one A4 page, with four key figures and the year's charts."""
 
 from django.db.models import Sum
 from django.utils import timezone
@@ -21,24 +21,25 @@ LEFT, RIGHT = 17, 193
 COLUMN, GAP = 83, 10  # mm
 TOP, BOTTOM = 103, 278
 FIGURES = 4
-Figure = tuple[str, int, str]  # name, number, what is counted
+Figure = tuple[str, int, str]  # label, number, unit
 
 
 class YearPage:
-    """What one reader may see of a year, as a picture for others."""
+    """The one-page summary of a year, limited to the data that one user may see."""
 
     def __init__(self, charts: YearCharts) -> None:
         self.charts, self.year, self.plan = charts, charts.year, charts.plan
 
     @property
     def title(self) -> str:
-        """The year in a sentence: what was reached, and how it was judged."""
+        """Return the headline: how many deputies reported, and how many got the best grade."""
         results = self.charts.results
         if not results:
             return str(self.charts.progress["title"])
-        if self.charts.left_out:  # a number of grades would be wrong, or give that one away
+        if self.charts.left_out:  # with the user's own result omitted, a count would be wrong or reveal it
             return _("%(of)s deputies reported and were evaluated") % {"of": self.year.counts["graded"]}
-        best = next((count.grade for count in results[0].grades.all()), self.year.rules.scale[0])  # scores have none
+        # A result by scores has no counts of grades.
+        best = next((count.grade for count in results[0].grades.all()), self.year.rules.scale[0])
         given = sum(result.grade == best for result in results)
         if not given:
             return _("%(of)s deputies reported and were evaluated") % {"of": len(results)}
@@ -47,7 +48,7 @@ class YearPage:
 
     @property
     def figures(self) -> list[Figure]:
-        """The four that say most, of those that the plan has."""
+        """Return four key figures. If a preferred figure is zero, a fallback takes its place."""
         counts = self.year.counts
         counted = self.year.assessments.annotate(passed_on=number_counted())
         opinions = counted.aggregate(opinions=Sum("passed_on", default=0))["opinions"] * self.year.inside
@@ -95,7 +96,7 @@ class YearPage:
                 page.rect(LEFT + wide * index, 67, 0.25, 22, LINE)
 
     def _charts(self, page: Drawing) -> None:
-        """The longest chart at the left, the others under one another at the right, as far as there is room."""
+        """Draw the chart of grades or progress on the left, and as many of the others as fit on the right."""
         drawn = dict(self.charts)
         first = drawn.pop("grades", None) or drawn["progress"]
         drawn.pop("progress", None)
@@ -109,7 +110,7 @@ class YearPage:
                 y = draw_chart(page, chart, x, y, COLUMN)
 
     def _problems(self, page: Drawing, x: float, y: float) -> float:
-        """Each problem is a stroke; what is still being solved is pale, and named."""
+        """Draw a tally mark for each problem, pale if it is still open, and name open ones. Return the next free y."""
         y = page.paragraph(x, y, str(self.charts.rectification["title"]), TITLE, COLUMN, bold=True)
         y = draw_tally(page, *self.charts.solved, x, y - TEXT * 0.8, COLUMN)
         if names := [name.rstrip("。.") for name in self.charts.in_work]:

@@ -45,7 +45,7 @@ def refer(name: str, row: Model) -> dict[str, str]:
 
 
 def refer_to_subject(name: str, label: str, pk: int) -> dict[str, str]:
-    """Return the facts of `refer` for a to-do's subject, or {} if the row is gone or its model has no private titles."""
+    """Return the facts of `refer` for a to-do's subject, or {} if it is gone or has no private title."""
     row = PRIVATE_TITLES[label].model._default_manager.filter(pk=pk).first() if label in PRIVATE_TITLES else None  # noqa: SLF001 - Django documents it
     return refer(name, row) if row else {}
 

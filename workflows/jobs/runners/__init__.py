@@ -1,1 +1,1 @@
-"""What runs in the background, one module for each subject. All of them are imported at start."""
+"""The job runners and scheduled tasks, one module for each subject. All are imported when Django starts."""

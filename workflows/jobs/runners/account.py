@@ -1,4 +1,4 @@
-"""What signing in leaves behind does not stay for ever."""
+"""Deletes expired sessions and old sign-in logs, and seals the audit log every day."""
 
 from datetime import timedelta
 

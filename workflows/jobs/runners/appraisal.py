@@ -1,4 +1,4 @@
-"""The duty files of all deputies are made in the background."""
+"""The job that makes the duty files of all deputies."""
 
 from evaluation.base.roster.models import Membership
 from evaluation.outcomes.appraisal.actions.term_change import store_duty_files

@@ -1,4 +1,4 @@
-"""Long work of the archive: papers are made and the year is sealed in the background."""
+"""The archive's jobs, which make papers and seal the year."""
 
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.queries.people import system_membership
@@ -22,7 +22,7 @@ def _asked(work: Work) -> tuple[Plan, Membership]:
 
 @runner("archive.file_papers", style=Style.LONG)
 def make_papers(work: Work) -> Ending | None:
-    """Every paper of the year that can be made now."""
+    """Make and file every paper of the year that can be made now."""
     plan, by = _asked(work)
     file_papers(plan=plan, by=by, progress=work.progress)
     return None
@@ -30,7 +30,7 @@ def make_papers(work: Work) -> Ending | None:
 
 @runner("archive.make_kit", style=Style.LONG)
 def kit(work: Work) -> Ending | None:
-    """The papers of one meeting in one zip."""
+    """Put the papers of one meeting into a zip file."""
     meeting = Meeting.objects.select_related("plan__congress", "group").get(pk=work.facts["meeting"])
     by = Membership.objects.select_related("user").get(pk=work.facts["by"])
     data, drafts = kit_of(meeting, work.progress)
@@ -44,14 +44,14 @@ def kit(work: Work) -> Ending | None:
 
 @runner(COMPARE_JOB, style=Style.LONG, bulk=True)
 def compare(work: Work) -> None:
-    """Which papers no longer match the facts."""
+    """Find the papers that no longer match the data."""
     if plan := Plan.objects.select_related("congress").filter(pk=work.facts["plan"]).first():
         compare_papers(plan, int(work.facts["assessment"]))
 
 
 @runner("archive.seal_bundle", style=Style.LONG)
 def seal(work: Work) -> Ending | None:
-    """Keep what is not kept yet, then seal. The bundle and "done" stand in one transaction."""
+    """File any missing papers, then seal the bundle in the transaction that completes the job."""
     plan, by = _asked(work)
     file_papers(plan=plan, by=by, progress=work.progress)
     return lambda: seal_bundle(plan=plan, by=by, cut_off=bool(work.facts.get("cut_off")))
@@ -59,7 +59,7 @@ def seal(work: Work) -> Ending | None:
 
 @runner(RECTIFICATION_JOB, style=Style.LONG, bulk=True)
 def supplement(work: Work) -> Ending | None:
-    """A deputy's rectification was settled after sealing. The supplement and "done" stand in one transaction."""
+    """Add a supplement to the archive for a rectification that was settled after sealing."""
     assessment = Assessment.objects.select_related("plan__congress", "mandate__deputy").get(pk=work.facts["assessment"])
     by = system_membership(assessment.plan.congress)
     papers = file_rectification(assessment=assessment, by=by, progress=work.progress)

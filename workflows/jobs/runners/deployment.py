@@ -1,4 +1,4 @@
-"""In a large plan, a worker carries last year's items over."""
+"""The job that carries last year's open items over into a large plan."""
 
 from django.db import transaction
 
@@ -10,17 +10,18 @@ from workflows.deployment import deploy_some
 from workflows.jobs.registry import Style, runner
 from workflows.jobs.work import Work
 
-BATCH = 25  # deputies in one transaction
+BATCH = 25  # deputies per transaction
 
 
-@runner("plan.deploy", style=Style.LONG, attempts=1000)  # hourly for six weeks: no button starts it again
+# Retry hourly for about six weeks, because no button restarts this job.
+@runner("plan.deploy", style=Style.LONG, attempts=1000)
 def deploy_the_rest(work: Work) -> None:
-    """In batches, so that the office sees progress and can work on the plan meanwhile. Repeating one does nothing."""
+    """Launch the plan in batches, so that the office can work on it meanwhile. Repeating a batch is harmless."""
     plan = Plan.objects.get(pk=work.facts["plan"])
     everybody, system = list(taking_part(plan).values_list("pk", flat=True)), system_membership(plan.congress)
     for done in range(0, len(everybody), BATCH):
         work.progress(done, len(everybody))
         with transaction.atomic():
             if not Plan.objects.select_for_update(no_key=True).filter(pk=plan.pk, state=PlanState.RUNNING):
-                return  # cancelled meanwhile
+                return  # the plan was cancelled meanwhile
             deploy_some(list(taking_part(plan).filter(pk__in=everybody[done : done + BATCH])), system)

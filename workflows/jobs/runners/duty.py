@@ -1,4 +1,7 @@
-"""At the end of a month deputies are reminded to add what the office cannot know (石鼓区: 月底提交)."""
+"""Reminds deputies at the end of each month to enter duties that the office does not know about.
+
+The timing follows 石鼓区, where deputies submit their records at the end of the month.
+"""
 
 from datetime import date, timedelta
 
@@ -20,7 +23,7 @@ ADD = gettext_noop(
     "Have you carried out any duties this month that the office does not know about? Add them by %(date)s."
 )
 BEFORE = 3  # working days before the next month
-LIVING = timedelta(days=180)  # a congress without any activity for so long keeps no record here
+LIVING = timedelta(days=180)  # a congress with no activity for this long gets no reminders
 
 
 def last_day(today: date) -> date:
@@ -29,7 +32,7 @@ def last_day(today: date) -> date:
 
 @on_sweep
 def remind_at_the_end_of_the_month() -> None:
-    """One job a month, on the day itself."""
+    """Enqueue the month's reminder job if today is the day for it."""
     today = timezone.localdate()
     if today == working_days_from(last_day(today) + timedelta(days=1), -BEFORE):
         jobs.enqueue(
@@ -39,7 +42,7 @@ def remind_at_the_end_of_the_month() -> None:
 
 @runner("duty.remind_deputies", bulk=True)
 def remind_deputies(work: Work) -> Ending | None:
-    """Every deputy with an account, where activities are kept and the office has not switched it off."""
+    """Remind every deputy with an account, in congresses that record activities and have reminders switched on."""
     until = last_day(timezone.localdate(work.job.due_at))
     silent = DutyRules.objects.filter(reminds=False).values("congress")
     living = Activity.objects.filter(begins_at__gte=timezone.now() - LIVING).values("congress")

@@ -1,6 +1,6 @@
-"""What happens by itself when nobody answers in time: an answer expires, overdue rectification is escalated.
+"""Acts on missed deadlines: ends the time to answer a result, and escalates overdue rectification.
 
-Called by the sweeper for all offices at once, so a row that fails holds up no other.
+The sweeper calls these functions for all offices at once, so an error in one row must not stop the others.
 """
 
 import logging
@@ -26,19 +26,19 @@ M = TypeVar("M", bound=Model)
 
 
 def expire_answers() -> int:
-    """Whoever let the last day for an answer pass is asked no longer; return how many.
+    """Log an expiry for each deputy whose time to answer a result has passed, and return how many there were.
 
-    The record of it writes the deputy's to-dos anew, so that it happens once.
+    The logged event refreshes the deputy's to-dos, so each expiry is logged only once.
     """
     late = todos.expired().filter(subject_type="plan.assessment").values("subject_id")
     return _each(Assessment.objects.filter(pk__in=late).select_related("plan__congress", "result"), _expire)
 
 
 def escalate_overdue() -> int:
-    """Escalate every rectification item that is overdue as long as its plan allows; return how many.
+    """Escalate every rectification item that is overdue by its plan's grace period, and return how many.
 
-    What was escalated is in the item's row, so that it happens once. Items within their days of grace are not read:
-    in the week after a city's deadline they are thousands.
+    The item stores its escalation, so each is escalated only once. Items within the grace period are not loaded,
+    because a city has thousands of them in the week after a deadline.
     """
     today = timezone.localdate()
     late = unescalated(today)
@@ -65,7 +65,7 @@ def _escalate(item: Item) -> int:
 
 
 def _each(rows: Iterable[M], step: Callable[[M], int]) -> int:
-    """Do the step for each row and log what fails; return the sum of what the steps return."""
+    """Call `step` for each row, logging any exception and continuing. Return the sum of the results."""
     done = 0
     for row in rows:
         try:

@@ -1,4 +1,4 @@
-"""After the holidays have changed: stored deadlines follow, and offices hear of reception days on holidays."""
+"""The job that runs after holidays are edited: it updates deadlines and warns of reception days on holidays."""
 
 from collections import defaultdict
 from datetime import date
@@ -22,13 +22,13 @@ from evaluation.work.duty.models import Activity
 from workflows.jobs.registry import Style, runner
 from workflows.jobs.work import Work
 
-BATCH = 200  # subjects in one transaction
+BATCH = 200  # subjects per transaction
 ON_HOLIDAYS = gettext_noop("Reception days that fall on a holiday: %(count)s. Move or cancel them.")
 
 
 @runner(FOLLOW, style=Style.LONG, bulk=True)
 def follow_holidays(work: Work) -> None:
-    """Repeating it does nothing."""
+    """Recompute the deadlines and notify the offices. Repeating this job is harmless."""
     entered.reload()
     _refresh_todos()
     _report_receptions(work.job.pk)

@@ -1,4 +1,4 @@
-"""A worker makes the Excel file of a long list, and a notice brings it."""
+"""The job that exports a long list to Excel and notifies the user when the file is ready."""
 
 from datetime import timedelta
 from urllib.parse import urlsplit
@@ -26,11 +26,11 @@ READY = gettext_noop("The Excel file “%(list)s” is ready.")
 
 @runner(MAKE_LIST, style=Style.LONG, attempts=2, bulk=True)
 def make_list(work: Work) -> Ending | None:
-    """Ask the list's own page, so that the file holds what its reader may see, and nothing else."""
+    """Make the file by calling the list's view as the user, so that it holds only what that user may see."""
     by = Membership.objects.select_related("user", "congress").get(pk=work.facts["by"], ended_at=None)
     content = _ask(by, work)
     name = _file_path(work.job)
-    default_storage.delete(name)  # of an attempt that was cut off
+    default_storage.delete(name)  # an interrupted attempt may have left a file
     default_storage.save(name, ContentFile(content))
 
     def bring() -> None:
@@ -68,5 +68,5 @@ def _ask(by: Membership, work: Work) -> bytes:
 
 def delete_old_lists() -> None:
     for job in Job.objects.filter(kind=MAKE_LIST, finished_at__lt=timezone.now() - RETENTION):
-        default_storage.delete(_file_path(job))  # there may be one although the work failed
+        default_storage.delete(_file_path(job))  # even a failed job may have left a file
         job.delete()

@@ -1,4 +1,4 @@
-"""The background jobs of notices."""
+"""The jobs that deliver notices by e-mail, call list and group chat, and that report health problems."""
 
 from datetime import timedelta
 from typing import Any
@@ -21,14 +21,14 @@ from workflows.jobs.work import Work
 from workflows.notices import group_chat, mail
 
 UNWELL = gettext_noop("The system needs attention. %(problem)s %(remedy)s")
-SENDING_ATTEMPTS = 7  # over two hours: a mail provider's quota lasts 15 minutes or an hour
-MESSAGES_A_MINUTE = 18  # to one robot. WeCom and DingTalk take 20; the rest is left for test messages
+SENDING_ATTEMPTS = 7  # about two hours in all, which outlasts a mail provider's hourly quota
+MESSAGES_A_MINUTE = 18  # per bot; WeCom and DingTalk allow 20, which leaves room for test messages
 A_MINUTE = timedelta(minutes=1)
 
 
 @runner("notices.deliver", bulk=True)
 def deliver(work: Work) -> None:
-    """Each new notice of one announcement goes by e-mail, or onto the list of calls."""
+    """Queue an e-mail for each new notice of one announcement, or else put its recipient on the call list."""
     notices = Notice.objects.filter(about=work.facts["about"], pk__gte=work.facts["since"]).select_related("user")
     known, office = _deputies(notices), _office(work.job.congress_id)
     for notice in notices.filter(call__isnull=True):
@@ -46,13 +46,13 @@ def deliver(work: Work) -> None:
 
 
 def _office(congress_id: int | None) -> set[int]:
-    """Users who work with the product every day: they are not to be called by themselves."""
+    """Return the IDs of the office's own users. They make the calls, so they are never put on the call list."""
     roles = Membership.objects.filter(congress_id=congress_id or 0, ended_at__isnull=True)
     return set(roles.filter(role__in=(Role.ORGANISER, Role.ADMINISTRATOR)).values_list("user_id", flat=True))
 
 
 def _deputies(notices: QuerySet[Notice]) -> dict[int, Deputy]:
-    """The deputy behind each user, for those who are one."""
+    """Return the deputy of each recipient who is a deputy, by user ID."""
     users = notices.values("user_id")
     deputies = Deputy.objects.filter(memberships__user_id__in=users, memberships__ended_at__isnull=True)
     rows: Any = deputies.values_list("memberships__user_id", "pk")
@@ -67,9 +67,9 @@ def _list_for_a_call(notice: Notice, deputy: Deputy | None) -> None:
 
 @runner("notice.mail", style=Style.EXTERNAL, attempts=SENDING_ATTEMPTS)
 def send_mail(work: Work) -> Ending:
-    """Whoever the mail will not reach is listed for a call."""
+    """E-mail one notice. If it cannot be delivered, put the recipient on the call list."""
     notice = Notice.objects.select_related("user", "congress").filter(pk=work.facts["notice"]).first()
-    if notice is None:  # a notification goes with an entry that was taken back
+    if notice is None:  # the notice was deleted when its entry was undone
         return lambda: None
     deputy = _deputies(Notice.objects.filter(pk=notice.pk)).get(notice.user_id)
     try:
@@ -84,7 +84,7 @@ def send_mail(work: Work) -> Ending:
 
 @runner("notices.to_groups")
 def to_groups(work: Work) -> None:
-    """One job a group chat, so that one that fails does not repeat the others."""
+    """Enqueue a separate job for each group chat, so that retrying one does not post to the others again."""
     for chat in GroupChat.objects.filter(congress=work.job.congress, is_active=True):
         jobs.enqueue(
             kind="notice.group",
@@ -99,7 +99,7 @@ def send_to_group(work: Work) -> None:
     facts = {name.removeprefix("fact."): fact for name, fact in work.facts.items() if name.startswith("fact.")}
     chat = GroupChat.objects.get(pk=work.facts["chat"])
     lately = Job.objects.filter(kind="notice.group", facts__chat=chat.pk, claimed_at__gt=Now() - A_MINUTE)
-    if lately.count() > MESSAGES_A_MINUTE:  # this one included
+    if lately.count() > MESSAGES_A_MINUTE:  # the count includes this job
         raise jobs.NotSent(wait=A_MINUTE)
     group_chat.send(chat.address, work.facts["text"], facts, work.facts["link"])
 
@@ -112,7 +112,10 @@ def check_health_every_hour() -> None:
 
 @runner("notices.health", style=Style.LONG)  # the file storage may be slow to answer
 def report_health(_work: Work) -> Ending:
-    """Tell of each problem once a day. A town cannot mend its city's server, so the highest office hears of it."""
+    """Notify administrators of each health problem once a day.
+
+    Those of the highest offices are chosen if there are any, because a town cannot repair its city's server.
+    """
     administrators = Membership.objects.filter(role=Role.ADMINISTRATOR, ended_at=None, user__is_active=True)
     found = []
     for reader in administrators.filter(congress__parent=None) or administrators:

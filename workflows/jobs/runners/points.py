@@ -1,4 +1,4 @@
-"""Points are counted every night, after a new table, and before they are published."""
+"""The jobs that recount points: every night, after a new points table or an import, and before publication."""
 
 from contextlib import suppress
 
@@ -20,12 +20,12 @@ from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work
 
-CORRECTED_UNTIL = 3  # month: what last year's records still become is counted too
+CORRECTED_UNTIL = 3  # until the end of this month, last year is recounted too
 
 
 @on_sweep
 def count_every_day() -> None:
-    """One job a day for all congresses with a table in force."""
+    """Enqueue the daily recount if any congress has a points table in force."""
     today = timezone.localdate()
     if counting_congresses(today.year).exists():
         jobs.enqueue(kind="points.count_all", key=f"points:{today}", congress_id=None)
@@ -33,7 +33,7 @@ def count_every_day() -> None:
 
 @runner("points.count_all")
 def count_all(work: Work) -> Ending | None:
-    """A job for each congress: what fails in one holds up no other."""
+    """Enqueue a separate job for each congress, so that a failure in one does not stop the others."""
     today = timezone.localdate()
     congresses = counting_congresses(today.year)
     for number, congress in enumerate(congresses, 1):
@@ -45,7 +45,7 @@ def count_all(work: Work) -> Ending | None:
 
 @runner("points.count_daily", style=Style.LONG, bulk=True)
 def count_daily(work: Work) -> Ending | None:
-    """Count this year, and last year while it is still corrected; what depends on it; seal the ledger once a month."""
+    """Recount the points, update the open appraisals, and seal the ledger if it has not been sealed this month."""
     today, congress = timezone.localdate(), Congress.objects.get(pk=work.facts["congress"])
     for year in {today.year, today.year - (today.month <= CORRECTED_UNTIL)}:
         count_year(congress, year, work.progress)
@@ -66,7 +66,7 @@ def count(work: Work) -> Ending | None:
 
 @runner("points.import", style=Style.LONG)
 def import_rows(work: Work) -> Ending | None:
-    """Enter a long ledger, then count its years."""
+    """Import the rows of a long ledger, then recount the years that it covers."""
     imported = LedgerImport.objects.select_related("congress").get(pk=work.facts["import"])
     enter_rows(imported, work.progress)
     for year in imported.years:
@@ -77,7 +77,7 @@ def import_rows(work: Work) -> Ending | None:
 
 @runner("points.publish", style=Style.LONG)
 def publish(work: Work) -> Ending | None:
-    """Count, then publish what was counted."""
+    """Recount the year, then publish the quarter."""
     quarter = Quarter.objects.select_related("congress").filter(pk=work.facts["quarter"]).first()
     if quarter is None:  # withdrawn while the job waited
         return None
@@ -88,7 +88,7 @@ def publish(work: Work) -> Ending | None:
 
 @runner("points.finalise", style=Style.LONG)
 def finalise(work: Work) -> Ending | None:
-    """Count a large congress, then finalise its appraisal."""
+    """Recount the points of a large congress, then finalise its appraisal."""
     appraisal = Appraisal.objects.select_related("congress").filter(pk=work.facts["appraisal"]).first()
     if appraisal is None:  # withdrawn while the job waited
         return None
@@ -96,7 +96,8 @@ def finalise(work: Work) -> Ending | None:
     count_year(appraisal.congress, appraisal.year, work.progress)
 
     def end() -> None:
-        with suppress(Refusal):  # as for an objection that came meanwhile: the appraisal stays open, and shows why
+        # If it is refused, say for a new objection, the appraisal stays open and its page shows why.
+        with suppress(Refusal):
             finalise_appraisal(appraisal=appraisal, by=by, counted=True)
 
     return end

@@ -1,4 +1,4 @@
-"""What is over leaves the database every night."""
+"""The nightly job that deletes expired data and moves old data from the database into files."""
 
 from datetime import datetime, timedelta
 
@@ -23,8 +23,8 @@ from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work, for_each
 from workflows.processes import thin_out_cycles
 
-NIGHT = 3  # o'clock
-JOBS_DONE = timedelta(days=90)  # until then a page may show how one ended
+NIGHT = 3  # the hour at which the job runs
+JOBS_DONE = timedelta(days=90)  # finished jobs are kept this long, because pages show their outcome
 
 
 @on_sweep
@@ -33,10 +33,10 @@ def prune_every_night() -> None:
     jobs.enqueue(kind="pruning.prune", key=f"prune:{tonight:%Y-%m-%d}", congress_id=None, due_at=tonight)
 
 
-# in one transaction the log would stay locked until the last office
+# LONG, because a single transaction would lock the audit log until the last office is done.
 @runner("pruning.prune", style=Style.LONG, bulk=True)
 def prune(_work: Work) -> None:
-    scrub(at_night=True)  # in case a forgotten vote is still open
+    scrub(at_night=True)  # also if a vote was left open by mistake
     delete_what_is_over()
 
 
@@ -45,7 +45,7 @@ def delete_what_is_over() -> None:
     delete_expired_uploads()
     forget_senders()
     forget_phone_numbers()
-    delete_old_lists()  # before the rows that know where the files are
+    delete_old_lists()  # first, because the job rows deleted below name these files
     Job.objects.filter(state=Job.State.DONE, due_at__lt=now - JOBS_DONE).delete()
     Notice.objects.filter(made_at__lt=now - RETENTION).delete()
     thin_out_cycles(now - RETENTION)
@@ -60,18 +60,18 @@ def _move_to_files(congress: Congress) -> None:
 
 
 def _move_log(congress: Congress, before: datetime) -> None:
-    # the record of a year under way stays at hand, however long the year takes
+    # The events of a running plan stay in the database, however old they are.
     begun = (
         congress.plans.filter(state=PlanState.RUNNING)
         .exclude(process=Process.MEETING)
         .values_list("published_at", flat=True)
     )
     needed_from = timezone.localdate(min([before, *filter(None, begun)]))
-    move_old_events(congress, needed_from.replace(day=1))  # one file a month, not one a night
+    move_old_events(congress, needed_from.replace(day=1))  # whole months only, to make one file a month
 
 
 def _move_year(plan: Plan) -> None:
-    """Into files. Pages, papers and the archive stay as they are."""
+    """Move a finished plan's bulky data out of the database. Its pages, papers and archive look the same afterwards."""
     prune_papers(plan)
     prune_polls(plan.meetings.values_list("poll_code", flat=True))
     for version in ReportVersion.objects.filter(report__assessment__plan=plan, text_in_file=""):

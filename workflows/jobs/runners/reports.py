@@ -1,4 +1,4 @@
-"""Word files that came in one go are read in the background: old .doc files take some seconds each."""
+"""The job that reads a batch of uploaded reports. An old .doc file takes several seconds."""
 
 from django.utils import translation
 
@@ -11,7 +11,7 @@ from workflows.jobs.work import Work
 @runner("report.read_files", style=Style.LONG)
 def read(work: Work) -> Ending | None:
     batch = ReportBatch.objects.filter(pk=work.facts["batch"]).first()
-    if batch is not None:  # else it was replaced by another one meanwhile
+    if batch is not None:  # None if a newer batch has replaced it
         with translation.override(work.facts["language"]):
             read_files(batch=batch, progress=work.progress)
     return None

@@ -1,4 +1,4 @@
-"""A mandate that was ended with a day in the future takes effect when that day comes."""
+"""Registers the sweep that applies the end of a mandate, entered in advance, once its date has come."""
 
 from evaluation.cycle.meeting.actions.follow import follow_seats
 from workflows.jobs.sweeper import on_sweep

@@ -1,4 +1,4 @@
-"""Keeps the computer of `serve` from sleeping while ballots are being cast or entered."""
+"""Keeps the computer that runs `serve` awake while ballots are being cast or entered."""
 
 import logging
 from threading import Event, Thread
@@ -23,7 +23,7 @@ def stay_awake_during_votes() -> None:
 
 
 def _stay_awake() -> None:
-    """One thread must both ask the system and release it, and each sweep may run in another."""
+    """Hold the wake lock until `_may_sleep` is set. It needs its own thread: one thread must acquire and release it."""
     from wakepy import keep  # noqa: PLC0415 - servers never need it
 
     with keep.running(on_fail=lambda _result: logger.warning("this computer cannot be kept from sleeping")):

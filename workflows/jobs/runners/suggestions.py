@@ -1,4 +1,4 @@
-"""The Word files of a session's suggestions are read in the background, and the wait for ratings ends daily."""
+"""The jobs for suggestions: reading uploaded Word files, and closing overdue ratings every day."""
 
 from django.utils import timezone, translation
 

@@ -1,4 +1,4 @@
-"""A worker saves a long table that was confirmed in its preview."""
+"""The job that saves a long imported table after the user has confirmed its preview."""
 
 from typing import cast
 

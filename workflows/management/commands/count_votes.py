@@ -48,7 +48,7 @@ def not_negative(text: str) -> int:
 
 
 def group_weights(text: str) -> dict[str, Fraction]:
-    """群众=15,代表=70,常委=15, also with Chinese punctuation and per cent signs."""
+    """Parse weights such as 群众=15,代表=70,常委=15. Chinese punctuation and per cent signs are accepted."""
     parts = re.split(r"[,;、]", "".join(unicodedata.normalize("NFKC", text).split()))
     pairs = [re.fullmatch(r"([^=]+)=(\d{1,9}(?:\.\d{1,9})?)%?", part) for part in parts]
     weights = {pair[1]: Fraction(pair[2]) for pair in pairs if pair}
@@ -59,7 +59,7 @@ def group_weights(text: str) -> dict[str, Fraction]:
 
 
 def confirmed_columns(text: str) -> tuple[str, ...]:
-    """满意,基本满意,不满意,不了解=弃权, also with Chinese punctuation."""
+    """Parse headings such as 满意,基本满意,不满意,不了解=弃权. Chinese punctuation is accepted."""
     columns = tuple(filter(None, re.split(r"[,;、]", squeezed(text))))
     if not columns or any("=" in column and column.partition("=")[2] not in _READ_AS for column in columns):
         message = f"must list headings, such as 满意,不满意,不了解=弃权; after = may stand {', '.join(_READ_AS)}"
@@ -91,7 +91,8 @@ class Command(BaseCommand):
 
     def handle(self, *_args: Any, **options: Any) -> None:
         columns = options.get("columns") or ()
-        columns = confirmed_columns(columns) if isinstance(columns, str) else columns  # as `call_command` passes it
+        # `call_command` passes the option unparsed
+        columns = confirmed_columns(columns) if isinstance(columns, str) else columns
         others = dict(column.split("=", 1) for column in columns if "=" in column)
         answers = {f"column:{plain_word(word)}": _READ_AS[meaning] for word, meaning in others.items()}
         expected = Expected(tuple(word for word in columns if "=" not in word), ranked=bool(options["seats"]))
@@ -119,7 +120,8 @@ def _scored(sheets: ScoreSheets, options: dict[str, Any], findings: Findings) ->
     rows, weights = sheets.rows, options["weights"] or {}
     if _in_words(findings, Severity.ERROR):
         return []
-    weights = group_weights(weights) if isinstance(weights, str) else weights  # as `call_command` passes it
+    # `call_command` passes the option unparsed
+    weights = group_weights(weights) if isinstance(weights, str) else weights
     trim, seats = options["trim"] or 0, options["seats"] or 0
     results = rank_scores(rows, trim=trim, weights=weights, seats=seats, findings=findings)
     for result in results:
@@ -180,7 +182,7 @@ def _in_words(findings: Findings, severity: Severity) -> list[str]:
 
 
 def _with_remedy(finding: Finding, findings: Findings) -> str:
-    """What the page would offer in a list, as options of the command."""
+    """Return the finding's message, followed by the command-line options that would resolve it."""
     reason = reason_on_sheet(finding, findings)
     if finding.code == "column_unclear":
         remedy = _("List the columns that count with --columns, such as 满意,不满意,不了解=弃权.")
@@ -190,7 +192,7 @@ def _with_remedy(finding: Finding, findings: Findings) -> str:
 
 
 def _as_line(row: Result) -> str:
-    """In Chinese, like the sheet."""
+    """Format one result as a tab-separated line. The labels are Chinese, like those of the tally sheet."""
     figures = {**row["counts"], "弃权": row["abstained"], "无效": row["invalid"], "等次": row["grade"]}
     if row.get("score") is not None:
         figures["得分"] = str(half_up(row["score"], 2))

@@ -40,11 +40,11 @@ KINDS = (
     "attendance-grid",
     "reported",
 )
-_RETURNS = "returns"  # has tables of several layouts
+_RETURNS = "returns"  # not in KINDS, because a return has tables of several layouts
 
 
 def layout_of(kind: str, rules: str | None = None) -> Layout:
-    """The columns of a kind where no congress is known: ratings have the sources of every scheme."""
+    """Return the column layout for this kind of table. No congress is known, so ratings accept all schemes' sources."""
     sources = {source.key: source for scheme in schemes.presets().values() for source in scheme.handed_in}
     layouts = (
         ATTENDANCE,

@@ -140,7 +140,7 @@ def origin_at(address: str, port: int | str) -> str:
 
 
 def public_url() -> str:
-    """Return the site's URL for links in messages: the door's if it is open and PUBLIC_URL is local, else PUBLIC_URL."""
+    """Return the base URL for links in messages: PUBLIC_URL, or the open door's URL if PUBLIC_URL is localhost."""
     own = urlsplit(settings.PUBLIC_URL)
     if has_door() and own.hostname in THIS_COMPUTER and own.port and (address := open_address()):
         return origin_at(address, own.port)

@@ -94,6 +94,12 @@ def test_the_index_lists_every_page(chinese: bool) -> None:  # noqa: FBT001 - a 
     assert pages - listed - {index, *(DOCS / "decisions").iterdir()} == set()
 
 
+def test_the_index_of_decisions_gives_every_title() -> None:
+    pages = (DOCS / "decisions").glob("0*.md")
+    titles = {(text_of(page).splitlines()[0].removeprefix("# "), page.name) for page in pages}
+    assert set(re.findall(r"\[(.+)\]\((.+)\)", text_of(DOCS / "decisions" / "README.md"))) == titles
+
+
 @pytest.mark.parametrize("page", PAGES, ids=name_of)
 def test_commands_exist(page: Path) -> None:
     targets = re.findall(r"^([\w-]+):", text_of(ROOT / "Makefile"), re.MULTILINE)

@@ -41,11 +41,11 @@ def on_event(by: Membership, action: str, targets: Sequence[Model], **_kwargs: o
         if subjects:
             subjects.update(_unrated(plan) if action.startswith("result.") else {})
             todos.refresh(Assessment, subjects)
-        if plan in targets and _begins(plan):
+        if plan in targets and _needs_new_process(plan):
             start_anew(plan)
             _follow_returns(by, plan.congress_id)
-        elif not audit.at_the_end(plan, partial(follow, plan.pk, by)):
-            follow(plan.pk, by, set(subjects.values()), of_list=isinstance(targets[0], Plan | Assessment))
+        elif not audit.defer(plan, partial(follow, plan.pk, by)):
+            follow(plan.pk, by, set(subjects.values()), check_newcomers=isinstance(targets[0], Plan | Assessment))
         # A review waits for the meeting that rates it again, so update the review too. Skip that for sealing: the
         # meeting is sealed while the review is being sealed, and the review's own event follows.
         if plan.rates_again and plan.copied_from_id and action != SEAL.name:
@@ -68,30 +68,30 @@ def _unrated(plan: Plan) -> Rounds:
     return dict(plan.assessments.filter(delivery=Delivery.WRITTEN).values_list("pk", "group"))
 
 
-def _begins(plan: Plan) -> bool:
+def _needs_new_process(plan: Plan) -> bool:
     """Return whether the plan needs a new process, because it has just been published or restored."""
     return plan.state == PlanState.RUNNING and getattr(cycle_of(plan), "status", None) in {None, PROCESS.CANCELED}
 
 
 def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
     """Return, for each affected plan, the assessments whose to-dos the action may have changed, with their groups."""
-    found: dict[Plan, Rounds] = defaultdict(dict)
+    affected: dict[Plan, Rounds] = defaultdict(dict)
     for target in targets:
         match target:
             case Plan() | Meeting() if action in UNCHANGING:  # printing or reminding
                 continue
             case Plan():
-                found[target] |= dict(target.assessments.values_list("pk", "group")) if target.published_at else {}
+                affected[target] |= dict(target.assessments.values_list("pk", "group")) if target.published_at else {}
             case Meeting():  # `meeting.*` actions, such as editing the agenda, change no deputy's to-dos
                 of_meeting = target.deputies.values_list("assessment", "assessment__group")
-                found[target.plan] |= {} if action.startswith("meeting.") else dict(of_meeting)
+                affected[target.plan] |= {} if action.startswith("meeting.") else dict(of_meeting)
             case Assessment():
-                found[target.plan][target.pk] = target.group_id
+                affected[target.plan][target.pk] = target.group_id
             case Objection():
-                found[target.result.assessment.plan][target.result.assessment_id] = target.result.assessment.group_id
+                affected[target.result.assessment.plan][target.result.assessment_id] = target.result.assessment.group_id
             case _ if isinstance(assessment := getattr(target, "assessment", None), Assessment):
-                found[assessment.plan][assessment.pk] = assessment.group_id
-    return found
+                affected[assessment.plan][assessment.pk] = assessment.group_id
+    return affected
 
 
 def _follow_returns(by: Membership, *congresses: int | None) -> None:

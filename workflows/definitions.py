@@ -55,8 +55,8 @@ def _awaited_steps(plan: Plan) -> list[Awaited]:
 
 def _defined_steps(definition: Any, rules: Rules) -> list[DefinedStep]:
     nodes = [node for node in nodes_in_order(definition) if isinstance(node, Step | Launch)]
-    had = [node for node in nodes if isinstance(node, Launch) or node.applies(rules)]
-    return [_defined(node, had[:place], rules) for place, node in enumerate(had)]
+    included = [node for node in nodes if isinstance(node, Launch) or node.applies(rules)]
+    return [_defined(node, included[:place], rules) for place, node in enumerate(included)]
 
 
 def _defined(node: Step | Launch, earlier: list[Step | Launch], rules: Rules) -> DefinedStep:

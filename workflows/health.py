@@ -32,7 +32,7 @@ from evaluation.base.roster.accounts.keepers import highest_congresses, most_adm
 from voting.keys.network import unreachable_holders
 from voting.models import Poll
 from voting.states import State
-from workflows.hooks import COPY_SIGNS
+from workflows.hooks import BACKUP_CHECKS
 from workflows.real_data import holds_real_data
 from workflows.sleep_watch import SleepWatch
 
@@ -104,7 +104,7 @@ def health_checks() -> Iterator[HealthCheck]:
     )
     yield HealthCheck(
         "sweep",
-        (silent := _silence()) < LONGEST_SILENCE,
+        (silent := _seconds_since_sweep()) < LONGEST_SILENCE,
         _("Reminders, documents and deadlines are being processed.")
         if silent < LONGEST_SILENCE
         else _("Reminders, documents and deadlines are not being processed."),
@@ -112,9 +112,9 @@ def health_checks() -> Iterator[HealthCheck]:
     )
 
 
-def further_signs(*, may_back_up: bool = False) -> Iterator[HealthCheck]:
+def slow_checks(*, may_back_up: bool = False) -> Iterator[HealthCheck]:
     """Yield the slower checks, which the home page does not run."""
-    jobs = jobs_now()
+    jobs = job_statistics()
     # Jobs that fell due while the computer was off or asleep are not late until it has had time to run them.
     waits = min(jobs["oldest"], abs(time() - last_run(RESUMED)), _awake_for()) < LONGEST_WAIT or is_date_in_doubt()
     yield HealthCheck(
@@ -158,12 +158,12 @@ def further_signs(*, may_back_up: bool = False) -> Iterator[HealthCheck]:
             now=_("Correct it, or confirm it on the home page."),
             page="my_todos",
         )
-    yield from backup_signs(may_save=may_back_up)
-    yield _holidays_sign()
-    yield _versions_sign()
+    yield from backup_checks(may_save=may_back_up)
+    yield _holidays_check()
+    yield _versions_check()
 
 
-def _versions_sign() -> HealthCheck:
+def _versions_check() -> HealthCheck:
     versions = {
         "release": settings.RELEASE,
         "python": platform.python_version(),
@@ -174,10 +174,10 @@ def _versions_sign() -> HealthCheck:
     )
 
 
-def _holidays_sign() -> HealthCheck:
+def _holidays_check() -> HealthCheck:
     today = timezone.localdate()
     missing = missing_year(today)
-    words = (
+    message = (
         _(
             "The holiday arrangement for %(year)s has not been entered. "
             "Only statutory holidays and weekends count as days off."
@@ -186,30 +186,30 @@ def _holidays_sign() -> HealthCheck:
         else _("The holiday arrangement for %(year)s is known.")
     )
     remedy = _("Enter the State Council's notice.")
-    return HealthCheck("holidays", not missing, words % {"year": missing or today.year}, remedy, "holidays")
+    return HealthCheck("holidays", not missing, message % {"year": missing or today.year}, remedy, "holidays")
 
 
-def backup_signs(*, may_save: bool) -> Iterator[HealthCheck]:
+def backup_checks(*, may_save: bool) -> Iterator[HealthCheck]:
     if not settings.KEEPS_COPIES:
-        yield backup_sign(may_save=may_save)
-    for sign in (sign for signs in COPY_SIGNS.values() for sign in signs()):
+        yield last_backup_check(may_save=may_save)
+    for sign in (sign for signs in BACKUP_CHECKS.values() for sign in signs()):
         yield sign if may_save else replace(sign, page="")
 
 
-def backup_sign(*, may_save: bool = False) -> HealthCheck:
+def last_backup_check(*, may_save: bool = False) -> HealthCheck:
     runs = dict(LastRun.objects.filter(name__in=("backup", NEW_KEY)).values_list("name", "at"))
     remedy, page = (_("Save a backup now."), "back_up") if may_save else (_who_backs_up(), "")
     if (saved := runs.get("backup")) is None:
         return HealthCheck(
             "backup", well=False, words=_("The system has not been backed up yet."), now=remedy, page=page
         )
-    words = (
+    message = (
         _("The backup key has been replaced. The last backup (%(day)s) opens only with an earlier key.")
         if NEW_KEY in runs
         else _("Last backup: %(day)s.")
     )
     well = NEW_KEY not in runs and abs(time() - saved.timestamp()) < OLDEST_BACKUP
-    return HealthCheck("backup", well, words % {"day": date_format(timezone.localtime(saved))}, remedy, page)
+    return HealthCheck("backup", well, message % {"day": date_format(timezone.localtime(saved))}, remedy, page)
 
 
 def _who_backs_up() -> str | Promise:
@@ -228,11 +228,11 @@ def _who_backs_up() -> str | Promise:
 
 def overdue_backup() -> list[HealthCheck]:
     """Return the failing backup checks, for the home page of a user who can back up. Demonstration data has none."""
-    unwell = [sign for sign in backup_signs(may_save=True) if not sign.well]
+    unwell = [sign for sign in backup_checks(may_save=True) if not sign.well]
     return unwell if unwell and holds_real_data() else []
 
 
-def worth_a_notice() -> list[HealthCheck]:
+def problems_to_report() -> list[HealthCheck]:
     """Return the failing checks that administrators should be notified of.
 
     Jobs that failed more than a day ago are ignored, and so are missing backups of demonstration data.
@@ -242,8 +242,8 @@ def worth_a_notice() -> list[HealthCheck]:
     failed_lately = Job.objects.filter(FAILED, finished_at__gt=timezone.now() - timedelta(days=1)).exists()
     passed_over = set() if failed_lately else {"failures"}
     if not holds_real_data():
-        passed_over |= {sign.name for sign in backup_signs(may_save=False)}
-    return [sign for sign in (*health_checks(), *further_signs()) if not sign.well and sign.name not in passed_over]
+        passed_over |= {sign.name for sign in backup_checks(may_save=False)}
+    return [sign for sign in (*health_checks(), *slow_checks()) if not sign.well and sign.name not in passed_over]
 
 
 def _storage_failure() -> str:
@@ -260,7 +260,7 @@ def _storage_failure() -> str:
         return str(error) or type(error).__name__
 
 
-def _silence() -> float:
+def _seconds_since_sweep() -> float:
     """Return the seconds since the last sweep. On a laptop, count from its start or wake-up if that was later."""
     since_sweep = abs(time() - last_run(SWEEP))  # in the future if the clock was set back
     return since_sweep if settings.BEHIND_PROXY else min(since_sweep, abs(time() - STARTED), _awake_for())
@@ -271,17 +271,17 @@ def _awake_for() -> float:
     return abs(time() - SLEEP.woke_at())
 
 
-def jobs_now() -> dict[str, float]:
+def job_statistics() -> dict[str, float]:
     waiting = Q(state=Job.State.WAITING, due_at__lte=timezone.now())
     # A failed nightly job stops counting after a day: no office can resolve it, and the next night's job replaces it.
     superseded = Q(congress=None, finished_at__lt=timezone.now() - timedelta(days=1))
-    found = Job.objects.aggregate(
+    totals = Job.objects.aggregate(
         waiting=Count("pk", filter=waiting),
         since=Min("due_at", filter=waiting),
         failed=Count("pk", filter=FAILED & ~superseded),
     )
-    oldest = (timezone.now() - found["since"]).total_seconds() if found["since"] else 0
-    return {"waiting": found["waiting"], "oldest": oldest, "failed": found["failed"]}
+    oldest = (timezone.now() - totals["since"]).total_seconds() if totals["since"] else 0
+    return {"waiting": totals["waiting"], "oldest": oldest, "failed": totals["failed"]}
 
 
 # -- Endpoints for monitoring: `/healthz` (liveness), `/readyz` (readiness) and, from localhost only, `/metrics`.
@@ -325,13 +325,13 @@ def metrics(request: HttpRequest) -> HttpResponse:
         return _plain("ask on the machine itself", 404)
     figures: dict[str, float] = {
         "duty_disk_free_bytes": shutil.disk_usage(settings.DATA_DIR).free,
-        "duty_server_errors_total": _errors().stat().st_size if _errors().exists() else 0,
+        "duty_server_errors_total": _error_counter_file().stat().st_size if _error_counter_file().exists() else 0,
         "duty_database_up": 0,
     }
     if settings.KEY_HOLDERS:
         figures["duty_key_holders_down"] = len(unreachable_holders())
     with suppress(Error):
-        jobs = jobs_now()
+        jobs = job_statistics()
         figures |= {
             "duty_database_up": 1,
             "duty_seconds_since_sweep": abs(time() - last_run(SWEEP)),
@@ -343,7 +343,7 @@ def metrics(request: HttpRequest) -> HttpResponse:
     return _plain("\n".join(f"{name} {value:.0f}" for name, value in figures.items()))
 
 
-def _errors() -> Path:
+def _error_counter_file() -> Path:
     """Return the file whose size counts server errors. Each process appends a byte per error, without any lock."""
     return Path(settings.DATA_DIR) / "server-errors"
 
@@ -364,6 +364,6 @@ class HealthMiddleware:
             return answer(request)
         response = self.get_response(request)
         if response.status_code >= HTTPStatus.INTERNAL_SERVER_ERROR:
-            with suppress(OSError), _errors().open("ab") as tally:  # the disk may be full
+            with suppress(OSError), _error_counter_file().open("ab") as tally:  # the disk may be full
                 tally.write(b".")
         return response

@@ -12,4 +12,4 @@ if TYPE_CHECKING:
     from workflows.health import HealthCheck
 
 # Each function returns checks on the automatic backups and on their second location.
-COPY_SIGNS: Registry[Callable[[], Iterable[HealthCheck]]] = Registry()
+BACKUP_CHECKS: Registry[Callable[[], Iterable[HealthCheck]]] = Registry()

@@ -28,13 +28,13 @@ WAITING = (STATUS.NEW, STATUS.STARTED)
 
 
 def follow(
-    plan_id: int, by: Membership | None = None, groups: Collection[int | None] = (), *, of_list: bool = True
+    plan_id: int, by: Membership | None = None, groups: Collection[int | None] = (), *, check_newcomers: bool = True
 ) -> bool:
     """Move the plan's process forward or back to match the data, and write its to-dos. Return whether it moved.
 
-    If `groups` is given, only the rounds of those groups are checked. `of_list` means that deputies may have been added
-    to the plan. The process is locked before the data is read, so if the last two reports are accepted at the same
-    time, one transaction sees both.
+    If `groups` is given, only the rounds of those groups are checked. Pass `check_newcomers` if deputies may have been
+    added to the plan. The process is locked before the data is read, so if the last two reports are accepted at the
+    same time, one transaction sees both.
     """
     if (process := cycle_of(Plan(pk=plan_id), lock=True)) is None:
         return False
@@ -42,15 +42,15 @@ def follow(
     if plan.state not in IN_FORCE:
         return _stop(plan, process)
     position = _Position(process, {EVERYBODY, *filter(None, groups)} if any(groups) else None)
-    if position.is_half_way or (plan.state == PlanState.FINISHED and process.finished):
+    if position.is_in_automatic_step or (plan.state == PlanState.FINISHED and process.finished):
         return False
     prefetch_related_objects([plan], "steps")
-    if of_list and plan.state == PlanState.RUNNING and deploy_newcomers(plan):
+    if check_newcomers and plan.state == PlanState.RUNNING and deploy_newcomers(plan):
         # opening the newcomers' reports may have moved the process, so read it again
-        return follow(plan_id, by, groups, of_list=False)
-    if process.status == PROCESS.CANCELED or has_other_steps(plan) or position.is_too_far():
+        return follow(plan_id, by, groups, check_newcomers=False)
+    if process.status == PROCESS.CANCELED or has_other_steps(plan) or position.must_move_back():
         start_anew(plan)
-    elif position.go_on(by):
+    elif position.advance(by):
         todos.refresh(Plan, [plan.pk])
     else:
         position.write_todos()
@@ -104,7 +104,7 @@ class _Position:
         tasks = list(Task.objects.filter(process=process, status__in=WAITING).order_by("pk"))
         self.tasks = [task for task in tasks if isinstance(task.flow_task, Step)]
         # An automatic step, such as opening reports, runs actions that call `follow` again. This flag detects that.
-        self.is_half_way = any(isinstance(task.flow_task, flow.Function) for task in tasks)
+        self.is_in_automatic_step = any(isinstance(task.flow_task, flow.Function) for task in tasks)
         self._scopes: dict[int, Scope] = {}
 
     def _is_touched(self, number: int) -> bool:
@@ -124,7 +124,7 @@ class _Position:
             for task in self.tasks
         )
 
-    def is_too_far(self) -> bool:
+    def must_move_back(self) -> bool:
         """Return whether the process must move back, because a round is gone or a passed step is incomplete again.
 
         That happens when an action is undone or a deputy is added.
@@ -137,7 +137,7 @@ class _Position:
             for number in (touched if runs_in_rounds(step) else [EVERYBODY])
         )
 
-    def go_on(self, by: Membership | None) -> bool:
+    def advance(self, by: Membership | None) -> bool:
         """Finish the waiting steps that are complete, and any complete ones after them.
 
         Return whether there were any.
@@ -146,7 +146,7 @@ class _Position:
         over = [task for task in asked if not self._is_open(task.flow_task, round_of(task))]
         for task in over:
             with task.activation() as activation:
-                activation.go_on(by.user_id if by else None)
+                activation.advance(by.user_id if by else None)
         return bool(over)
 
     def todos(self) -> Iterator[Todo]:

@@ -21,7 +21,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Meeting
 from voting.models import Poll
 from workflows.health import OLDEST_BACKUP, HealthCheck, last_run
-from workflows.hooks import COPY_SIGNS
+from workflows.hooks import BACKUP_CHECKS
 from workflows.real_data import holds_real_data
 
 LONGEST_VOTE = timedelta(days=1)
@@ -42,7 +42,7 @@ def finish_forgotten_votes(who: Membership) -> Iterator[Ask]:
             yield Ask(title, reverse("run_sheet", args=[meeting.code]), meeting.title, is_first=True)
 
 
-@COPY_SIGNS.register
+@BACKUP_CHECKS.register
 def copy_signs() -> Iterator[HealthCheck]:
     if settings.KEEPS_COPIES:
         yield _copies_sign()

@@ -37,7 +37,7 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest, safe_path
 from evaluation.base.roster.views.keepers import backup_keeper_of
 from evaluation.base.roster.views.set_up import JUST_SET_UP, turned_away
-from workflows.health import backup_signs, is_backed_up_since, key_replaced, last_run
+from workflows.health import backup_checks, is_backed_up_since, key_replaced, last_run
 
 OFFERED = "backup_key"  # session: the public half of a key that was shown and is not in use yet
 SENDING = "backup_sending"  # session: when the download of a backup began, in seconds
@@ -88,7 +88,7 @@ def back_up(request: MemberRequest) -> HttpResponseBase:
         template="backups/back_up.html",
         facts=lambda: {
             "mark": _mark_in_use(),
-            "signs": list(backup_signs(may_save=True)),
+            "signs": list(backup_checks(may_save=True)),
             "files_missing": FilesMissing.code,
             "keeps_copies": settings.KEEPS_COPIES,
             "place": second_place.chosen_folder(),

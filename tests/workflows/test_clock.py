@@ -79,7 +79,7 @@ def test_a_clock_far_ahead_purges_nothing_and_correcting_it_ends_the_wait(
         sweep_and_work()
         assert "确认今天的日期" in signed_in(people.insider).get("/").text, "and no password has expired"
         assert "确认今天的日期" not in signed_in(people.deputy).get("/").text
-        assert "date" in [sign.name for sign in health.further_signs() if not sign.well]
+        assert "date" in [sign.name for sign in health.slow_checks() if not sign.well]
     sweep_and_work()
     assert set(Job.objects.values_list("key", "state", "due_at")) >= planned, "tomorrow's reminders stay tomorrow's"
     assert Notice.objects.filter(pk=notice.pk).exists()
@@ -96,7 +96,7 @@ def test_one_click_confirms_the_day_that_was_shown(notice: Notice, people: Peopl
         clerk.post(reverse("confirm_date"), {"day": shown})
         assert clock.is_date_in_doubt()
         clerk.post(reverse("confirm_date"), {"day": timezone.localdate()})
-        assert "delays" in [sign.name for sign in health.further_signs() if sign.well]
+        assert "delays" in [sign.name for sign in health.slow_checks() if sign.well]
         sweep_and_work()
     assert not Notice.objects.filter(pk=notice.pk).exists()
     assert AuditEvent.objects.filter(action="clock.confirm_date").count() == 1
@@ -149,7 +149,7 @@ def test_the_daily_work_of_a_day_that_comes_twice_is_done_again(people: People) 
 @pytest.mark.django_db
 def test_waking_from_sleep_raises_no_alarm(monkeypatch: pytest.MonkeyPatch) -> None:
     def alarms() -> set[str]:
-        signs = (*health.health_checks(), *health.further_signs())
+        signs = (*health.health_checks(), *health.slow_checks())
         return {sign.name for sign in signs if not sign.well} & {"sweep", "delays"}
 
     monkeypatch.setattr(sweeper, "_functions", [health.record_sweep])

@@ -143,7 +143,7 @@ def test_a_new_web_worker_does_not_hide_a_dead_beat(settings: Settings, monkeypa
 
 def test_a_key_holder_that_is_down_is_named_and_counted(settings: Settings) -> None:
     settings.KEY_HOLDERS = ["127.0.0.1:1"]
-    [sign] = (sign for sign in health.further_signs() if sign.name == "keys")
+    [sign] = (sign for sign in health.slow_checks() if sign.name == "keys")
     assert not sign.well
     assert "127.0.0.1:1" in str(sign.words)
     assert "duty_key_holders_down 1\n" in ask("/metrics")[1]

@@ -45,8 +45,8 @@ def runner(
     queue = OUTGOING if style is Style.EXTERNAL else BULK if bulk else URGENT
 
     def register(function: Callable[["Work"], Ending | None]) -> Callable[["Work"], Ending | None]:
-        known = _runners.get(kind)
-        if known is not None and known.function.__qualname__ != function.__qualname__:
+        registered = _runners.get(kind)
+        if registered is not None and registered.function.__qualname__ != function.__qualname__:
             message = f"two runners for {kind}"
             raise ValueError(message)
         _runners[kind] = Runner(kind, function, style, attempts, queue)
@@ -62,4 +62,4 @@ def find(kind: str) -> Runner | None:
 
 def kinds(queue: str) -> list[str]:
     """Return the kinds of job that use this queue."""
-    return sorted(known.kind for known in _runners.values() if known.queue == queue)
+    return sorted(registered.kind for registered in _runners.values() if registered.queue == queue)

@@ -37,37 +37,37 @@ def run(job_id: int) -> bool:
     job = claim.claim(job_id)
     if job is None:
         return False
-    known = find(job.kind)
-    if known is None:
+    runner = find(job.kind)
+    if runner is None:
         claim.retry_later(job, UNKNOWN)  # during an upgrade: a worker of the new version will take it
         return True
     try:
-        _do(known, job)
+        _execute(runner, job)
     except ClaimLost:
         logger.warning("job %s (%s) was taken over by another worker", job.pk, job.kind)
     except Refusal as refusal:
         claim.fail(job, str(refusal))
     except NotSent as answer:
-        _not_sent(known, job, answer)
+        _not_sent(runner, job, answer)
     except Exception as error:
         logger.exception("job %s (%s) failed, attempt %s", job.pk, job.kind, job.attempts)
-        if known.style is Style.EXTERNAL:
+        if runner.style is Style.EXTERNAL:
             claim.mark_uncertain(job, INTERRUPTED)
         elif is_disk_full(error):  # retry without limit until there is space
             claim.retry_later(job, DISK_FULL)
         else:
-            _again(known, job, TRIED_AGAIN if job.attempts < known.attempts else PROGRAM_ERROR)
+            _retry_or_fail(runner, job, TRIED_AGAIN if job.attempts < runner.attempts else PROGRAM_ERROR)
     return True
 
 
-def _do(known: Runner, job: Job) -> None:
+def _execute(runner: Runner, job: Job) -> None:
     work = Work(job)
-    if known.style is Style.SHORT:
+    if runner.style is Style.SHORT:
         with transaction.atomic():
-            _end(job, known.function(work))
+            _end(job, runner.function(work))
         return
     with heartbeat(job):
-        ending = known.function(work)
+        ending = runner.function(work)
     with transaction.atomic():
         _end(job, ending)
 
@@ -79,7 +79,7 @@ def _end(job: Job, ending: Ending | None) -> None:
         raise ClaimLost
 
 
-def _not_sent(known: Runner, job: Job, answer: NotSent) -> None:
+def _not_sent(runner: Runner, job: Job, answer: NotSent) -> None:
     logger.warning("job %s (%s) was not sent: %s", job.pk, job.kind, answer.reason)
     error = printable(f"{NOT_SENT}\n{answer.reason}").strip()
     if answer.wait:  # a rate limit passes, so retry without limit
@@ -87,11 +87,11 @@ def _not_sent(known: Runner, job: Job, answer: NotSent) -> None:
     elif answer.for_good:
         claim.fail(job, error)
     else:
-        _again(known, job, error)
+        _retry_or_fail(runner, job, error)
 
 
-def _again(known: Runner, job: Job, error: str) -> None:
-    if job.attempts < known.attempts:
+def _retry_or_fail(runner: Runner, job: Job, error: str) -> None:
+    if job.attempts < runner.attempts:
         claim.retry_later(job, error)
     else:
         claim.fail(job, error)

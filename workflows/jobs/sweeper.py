@@ -52,8 +52,8 @@ def sweep(wake_workers: Callable[[Sequence[Job]], object]) -> None:
             logger.exception("%s failed in a sweep", function.__name__)
     due, bulk, outgoing = claim.due(), kinds(BULK), kinds(OUTGOING)
     queues = due.exclude(kind__in=bulk + outgoing), due.filter(kind__in=bulk), due.filter(kind__in=outgoing)
-    if found := [job for queue in queues for job in queue[:AT_ONCE]]:
-        wake_workers(found)
+    if due_jobs := [job for queue in queues for job in queue[:AT_ONCE]]:
+        wake_workers(due_jobs)
 
 
 def follow_clock_set_back() -> None:
@@ -78,10 +78,10 @@ def release_abandoned() -> int:
 
 
 def _release(job: Job) -> bool:
-    known = find(job.kind)
+    runner = find(job.kind)
     logger.warning("job %s (%s): its worker died in attempt %s", job.pk, job.kind, job.attempts)
-    if known is not None and known.style is Style.EXTERNAL:
+    if runner is not None and runner.style is Style.EXTERNAL:
         return claim.mark_uncertain(job, INTERRUPTED)
-    if known is not None and job.attempts >= known.attempts:
+    if runner is not None and job.attempts >= runner.attempts:
         return claim.fail(job, PROGRAM_ERROR)  # the job itself probably crashes the worker
     return claim.release(job)

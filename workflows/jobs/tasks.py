@@ -67,7 +67,7 @@ def _send_woken() -> None:
             woken += _woken.get()
         by_queue = defaultdict(list)
         for job in woken:
-            by_queue[known.queue if (known := find(job.kind)) else URGENT].append(job.pk)
+            by_queue[runner.queue if (runner := find(job.kind)) else URGENT].append(job.pk)
         for queue, ids in by_queue.items():
             _send(ids, queue)
 

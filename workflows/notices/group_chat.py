@@ -33,12 +33,12 @@ def robot(address: str) -> Any:
             return Robot(service, token, secret) if service in SIGNED or not secret else None
     from apprise import Apprise  # noqa: PLC0415 - it takes its time, and few offices have a gateway
 
-    known: Any = Apprise.instantiate(address, suppress_exceptions=True)
-    if known is None or (kind := _kind(known)) not in KINDS:
+    plugin: Any = Apprise.instantiate(address, suppress_exceptions=True)
+    if plugin is None or (kind := _kind(plugin)) not in KINDS:
         return None
     if kind == "dingtalk":
-        return Robot(kind, known.token, known.secret or "", tuple(known.targets))
-    return Robot(kind, known.key if kind == "wecombot" else known.token) if kind in ADDRESSES else known
+        return Robot(kind, plugin.token, plugin.secret or "", tuple(plugin.targets))
+    return Robot(kind, plugin.key if kind == "wecombot" else plugin.token) if kind in ADDRESSES else plugin
 
 
 def is_gateway(address: str) -> bool:
@@ -46,8 +46,8 @@ def is_gateway(address: str) -> bool:
     return not isinstance(robot(address), Robot)
 
 
-def _kind(found: Any) -> str:
-    schemes = found.secure_protocol or found.protocol
+def _kind(plugin: Any) -> str:
+    schemes = plugin.secure_protocol or plugin.protocol
     return schemes if isinstance(schemes, str) else schemes[0]
 
 
@@ -71,11 +71,11 @@ def send(address: str, text: str, facts: Mapping[str, Any], link: str) -> None:
         raise NotConfirmed
 
 
-def answers(found: Any) -> bool:
+def answers(plugin: Any) -> bool:
     """Return whether the gateway's host accepts a TCP connection. Nothing is sent."""
-    url = urlsplit(getattr(found, "notify_url", "") or "")
-    secure = url.scheme == "https" if url.hostname else bool(found.secure)
-    host, port = (url.hostname, url.port) if url.hostname else (found.host, found.port)
+    url = urlsplit(getattr(plugin, "notify_url", "") or "")
+    secure = url.scheme == "https" if url.hostname else bool(plugin.secure)
+    host, port = (url.hostname, url.port) if url.hostname else (plugin.host, plugin.port)
     try:
         socket.create_connection((str(host), port or (443 if secure else 80)), timeout=ANSWERS_WITHIN).close()
     except OSError:

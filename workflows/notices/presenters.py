@@ -59,8 +59,8 @@ class StuckLine:
 
     @property
     def what(self) -> str:
-        words = KINDS.get(self.job.kind)
-        return str(words) % {"whom": self.whom} if words else gettext("Background job")
+        template = KINDS.get(self.job.kind)
+        return str(template) % {"whom": self.whom} if template else gettext("Background job")
 
     @property
     def error(self) -> str:
@@ -79,8 +79,10 @@ class StuckLine:
 
 def stuck_lines(jobs: list[Job]) -> list[StuckLine]:
     """Return a row for each stuck job, with its recipient's name. This takes two queries in all."""
-    notices = {e.facts["notice"] for e in jobs if e.kind == "notice.mail"}
-    chats = {e.facts["chat"] for e in jobs if e.kind == "notice.group"}
+    notices = {job.facts["notice"] for job in jobs if job.kind == "notice.mail"}
+    chats = {job.facts["chat"] for job in jobs if job.kind == "notice.group"}
     people = dict(Notice.objects.filter(pk__in=notices).values_list("pk", "user__name"))
     groups = dict(GroupChat.objects.filter(pk__in=chats).values_list("pk", "name"))
-    return [StuckLine(e, people.get(e.facts.get("notice"), "") or groups.get(e.facts.get("chat"), "")) for e in jobs]
+    return [
+        StuckLine(job, people.get(job.facts.get("notice"), "") or groups.get(job.facts.get("chat"), "")) for job in jobs
+    ]

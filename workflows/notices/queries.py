@@ -32,7 +32,7 @@ def calls_open_to(by: Membership) -> QuerySet[Call]:
     return calls.select_related("notice__user").order_by("notice__user__name", "notice__user", "phone", "pk")
 
 
-def todos_behind(notices: Iterable[Notice]) -> dict[int, Todo]:
+def todos_of_reminders(notices: Iterable[Notice]) -> dict[int, Todo]:
     """Return the open to-do that each reminder is about, by notice ID, in one query."""
     by_hand: dict[int, str] = {}  # manual reminders have the key please:ID:DAY
     by_the_job: dict[int, str] = {}  # automatic reminders have the key KEY:DUE:DAY
@@ -40,8 +40,8 @@ def todos_behind(notices: Iterable[Notice]) -> dict[int, Todo]:
         named = by_hand if notice.about.startswith("please:") else by_the_job
         named[notice.pk] = notice.about.split(":")[1] if named is by_hand else notice.about.rsplit(":", 2)[0]
     todos = Todo.objects.filter(Q(pk__in=by_hand.values()) | Q(key__in=by_the_job.values()))
-    known = {name: todo for todo in todos for name in (str(todo.pk), todo.key)}
-    return {pk: known[name] for pk, name in (by_hand | by_the_job).items() if name in known}
+    by_reference = {name: todo for todo in todos for name in (str(todo.pk), todo.key)}
+    return {pk: by_reference[name] for pk, name in (by_hand | by_the_job).items() if name in by_reference}
 
 
 def stuck_work(by: Membership) -> QuerySet[Job]:

@@ -67,10 +67,10 @@ class Robot:
         return address, {"msgtype": "text", "text": {"content": text}, **mentioned}
 
     def _check(self, status: int, content: bytes) -> None:
-        code, words = _answer(content)
+        code, message = _answer(content)
         if code == 0:
             return
-        reason = f"HTTP {status}" if code is None else f"{code} {words}".replace(self.token, "…")
+        reason = f"HTTP {status}" if code is None else f"{code} {message}".replace(self.token, "…")
         if status == HTTPStatus.TOO_MANY_REQUESTS or code in TOO_FAST[self.service]:
             raise NotSent(reason, wait=BLOCKED_FOR)
         if code is None and not HTTPStatus.BAD_REQUEST <= status < HTTPStatus.INTERNAL_SERVER_ERROR:

@@ -24,7 +24,7 @@ from evaluation.cycle.plan.states import IN_FORCE
 from workflows.notices import actions, group_chat, mail, transitions, trying
 from workflows.notices.forms import GroupChatForm, RecipientForm
 from workflows.notices.presenters import CallLine, NoticeLine, stuck_lines
-from workflows.notices.queries import calls_open_to, group_chats, my_notices, roles_of, stuck_work, todos_behind
+from workflows.notices.queries import calls_open_to, group_chats, my_notices, roles_of, stuck_work, todos_of_reminders
 from workflows.notices.tables import CallsTable
 from workflows.overview.chat_texts import ChatTexts
 
@@ -71,7 +71,7 @@ def list_calls(request: MemberRequest) -> HttpResponse:
     calls = list(calls_open_to(request.membership))
     texts = dict(zip(calls, texts_of([call.notice for call in calls], [request.membership]), strict=True))
     people = (list(own) for _person, own in groupby(calls, key=lambda call: (call.notice.user_id, call.phone)))
-    congress, todos = request.membership.congress, todos_behind(call.notice for call in calls)
+    congress, todos = request.membership.congress, todos_of_reminders(call.notice for call in calls)
     chat, lines = ChatTexts(congress, congress.plans.filter(state__in=IN_FORCE)), []
     for own in people:
         due = [todos[call.notice_id] for call in own if call.notice_id in todos]
@@ -87,8 +87,8 @@ def make_call(request: MemberRequest, number: int) -> HttpResponse:
     open_calls = calls_open_to(request.membership)
     call = get_object_or_404(open_calls, pk=number)
     also = [pk for pk in request.POST.getlist("also") if pk.isdecimal()]
-    for one in [call, *open_calls.filter(pk__in=also, notice__user=call.notice.user_id).exclude(pk=number)]:
-        actions.make_call(call=one, by=request.membership)
+    for made_call in [call, *open_calls.filter(pk__in=also, notice__user=call.notice.user_id).exclude(pk=number)]:
+        actions.make_call(call=made_call, by=request.membership)
     return redirect("list_calls")
 
 

@@ -11,7 +11,7 @@ from viewflow.workflow import STATUS, chart
 from viewflow.workflow.flow import If, Split
 from viewflow.workflow.models import Process, Task
 
-SIGNS = 10  # Chinese characters per line in a box
+CHARACTERS_PER_LINE = 10  # Chinese characters per line in a box
 LINE = 18
 GATE = 60  # a narrower shape is a gateway or an event, and its label is drawn below it
 NOW = frozenset({STATUS.NEW, STATUS.ASSIGNED, STATUS.STARTED, STATUS.SCHEDULED})
@@ -82,18 +82,20 @@ def _routes(edges: list[Any], unseen: Collection[str]) -> Iterator[list[tuple[in
 
 def _states(tasks: QuerySet[Task]) -> dict[str, str]:
     """Return each node's state by name: "now" if any of its tasks is waiting, "done" if one is done, else ""."""
-    found: dict[str, set[str]] = defaultdict(set)
+    statuses: dict[str, set[str]] = defaultdict(set)
     for node, status in tasks.order_by().values_list("flow_task", "status").distinct():
-        found[node.name].add(status)
-    return {name: "now" if states & NOW else "done" if STATUS.DONE in states else "" for name, states in found.items()}
+        statuses[node.name].add(status)
+    return {
+        name: "now" if states & NOW else "done" if STATUS.DONE in states else "" for name, states in statuses.items()
+    }
 
 
 def _box(cell: Any, state: str) -> Box:
     shape = cell.shape
     small = shape.width < GATE
     kind = "task" if not small else "event" if "circle" in shape.svg else "gate"
-    words = str(cell.node.task_title)
-    lines = _wrap(words)
+    label = str(cell.node.task_title)
+    lines = _wrap(label)
     first = shape.height + LINE if small else (shape.height - LINE * (len(lines) - 1)) // 2 + LINE // 3
     placed = tuple((line, first + LINE * number) for number, line in enumerate(lines))
     return Box(cell.node.name, shape.x, shape.y, shape.width, shape.height, kind, placed, state)
@@ -104,7 +106,7 @@ def _wrap(words: str) -> list[str]:
     if words.isascii():
         lines = [""]
         for word in words.split():
-            fits = len(lines[-1]) + len(word) < SIGNS * 2
+            fits = len(lines[-1]) + len(word) < CHARACTERS_PER_LINE * 2
             lines[-1:] = [f"{lines[-1]} {word}".strip()] if fits else [lines[-1], word]
         return lines
-    return [words[start : start + SIGNS] for start in range(0, len(words), SIGNS)]
+    return [words[start : start + CHARACTERS_PER_LINE] for start in range(0, len(words), CHARACTERS_PER_LINE)]

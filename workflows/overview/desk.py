@@ -257,7 +257,8 @@ def _figures(year: Year, desk: Desk) -> dict[str, int]:
         "in_force": plan.state != PlanState.CANCELLED,
         "issued_here": bool(plan.published_at) and Stage.DEPLOYMENT not in plan.on_paper,
         "to_count": runs and not is_counted,
-        "met_twice": sum(one.state == MeetingState.CLOSED and not one.adds_to_id for one in desk.meetings) > 1,
+        "met_twice": sum(meeting.state == MeetingState.CLOSED and not meeting.adds_to_id for meeting in desk.meetings)
+        > 1,
         "to_report": plan.state != PlanState.CANCELLED and is_counted and not counts["reported_upward"],
         "to_seal": runs and is_counted,
         "sealed": plan.state in SEALED,

@@ -36,7 +36,7 @@ from workflows.flows.desk_pages import PUBLICATION
 from workflows.kinds import PRIVATE
 from workflows.overview.chat_texts import REPORTS
 from workflows.overview.desk import Desk, Turn, desks_of, has_desk
-from workflows.overview.inbox import SOON, Line, asked_for, collections_of, lines
+from workflows.overview.inbox import SOON, TodoRow, asked_for, collections_of, lines
 from workflows.overview.own_turn import OwnTurn, own_turns
 from workflows.overview.reminding import last_reminded
 from workflows.overview.waiting import Waiting, awaited_by, todos_seen_by, waiting_for
@@ -44,7 +44,7 @@ from workflows.overview.year import Year, stages_asked, steps_with_days
 from workflows.overview.year_charts import YearCharts
 
 SHOWN = 7  # lines shown at first; the rest are collapsed
-OF_A_KIND = 20  # to-dos listed per kind; the rest are counted, and listed on request
+LISTED_PER_KIND = 20  # to-dos listed per kind; the rest are counted, and listed on request
 ELSEWHERE = {Role.DEPARTMENT, Role.KEEPER}  # the work of these roles does not follow the annual plan
 UNDER_WAY = ("now", "late")
 # The fields of `Todo` that the page loads.
@@ -72,7 +72,7 @@ class HomePage:
 
     def __init__(self, who: Membership, mine: Iterable[Membership], today: date, *, lists_all: bool = False) -> None:
         self.who, self.today, self.lists_all = who, today, lists_all
-        self.mine = [who, *(one for one in mine if one.pk != who.pk)]
+        self.mine = [who, *(membership for membership in mine if membership.pk != who.pk)]
 
     @cached_property
     def todos(self) -> list[TodoLine]:
@@ -80,25 +80,25 @@ class HomePage:
 
         The organiser's to-dos of one annual plan keep the order of the work among themselves, even after a late start.
         """
-        found = [
+        all_lines = [
             line
-            for one in self.mine
+            for membership in self.mine
             for line in (
-                *self._escalated(one),
-                *self._overdue_items(one),
-                *self._collections(one),
-                *self._tasks(one),
-                *self._todos(one),
-                *self._asked(one),
-                *self._unpublished(one),
+                *self._escalated(membership),
+                *self._overdue_items(membership),
+                *self._collections(membership),
+                *self._tasks(membership),
+                *self._todos(membership),
+                *self._asked(membership),
+                *self._unpublished(membership),
             )
         ]
-        found.sort(key=lambda line: (not line.is_first, line.due_on or date.max))
+        all_lines.sort(key=lambda line: (not line.is_first, line.due_on or date.max))
         in_turn = {
-            desk: iter(sorted((line for line in found if line.desk is desk), key=lambda line: line.turn))
+            desk: iter(sorted((line for line in all_lines if line.desk is desk), key=lambda line: line.turn))
             for desk in self._desks.values()
         }
-        return [next(in_turn[line.desk]) if line.desk else line for line in found]
+        return [next(in_turn[line.desk]) if line.desk else line for line in all_lines]
 
     @cached_property
     def _desks(self) -> dict[tuple[int, str], Desk]:
@@ -114,12 +114,15 @@ class HomePage:
     @cached_property
     def _own(self) -> list[Any]:
         """Return the to-dos of all the user's roles, the earliest first, as named tuples: there may be hundreds."""
-        each = (Todo.objects.order_by().filter(asked_for(one)).annotate(asked=Value(one.pk)) for one in self.mine)
-        first, *rest = (todos.values_list("asked", "group__name", *READ, named=True) for todos in each)
+        per_role = (
+            Todo.objects.order_by().filter(asked_for(membership)).annotate(asked=Value(membership.pk))
+            for membership in self.mine
+        )
+        first, *rest = (todos.values_list("asked", "group__name", *READ, named=True) for todos in per_role)
         return sorted(first.union(*rest, all=True), key=lambda row: (row.due_on or date.max, row.id))
 
     @cached_property
-    def _listed(self) -> list[tuple[int, Line]]:
+    def _listed(self) -> list[tuple[int, TodoRow]]:
         """Return the to-dos to list, each with the ID of the membership that it is assigned to."""
         rows = [row for row in self._single if row not in self.unlisted]
         todos = [Todo(**{name: getattr(row, name) for name in READ}) for row in rows]
@@ -132,14 +135,14 @@ class HomePage:
 
     @cached_property
     def unlisted(self) -> set[Any]:
-        """Return the to-dos that are counted but not listed: all after the first `OF_A_KIND` of each kind."""
+        """Return the to-dos that are counted but not listed: all after the first `LISTED_PER_KIND` of each kind."""
         by_kind = defaultdict(list)
         for todo in self._single:
             by_kind[todo.kind].append(todo)
-        return set() if self.lists_all else {todo for alike in by_kind.values() for todo in alike[OF_A_KIND:]}
+        return set() if self.lists_all else {todo for alike in by_kind.values() for todo in alike[LISTED_PER_KIND:]}
 
     @cached_property
-    def reminded(self) -> list[tuple[Line, date]]:
+    def reminded(self) -> list[tuple[TodoRow, date]]:
         """Return the open to-dos of which the office has reminded the user by hand, each with the reminder's date."""
         if self.who.role == Role.ORGANISER or not self._listed:
             return []
@@ -158,16 +161,16 @@ class HomePage:
     @cached_property
     def lines(self) -> list[TodoLine]:
         """Return the to-dos after the first. Those with the same title and date about several people are merged."""
-        found: dict[object, TodoLine] = {}
+        merged: dict[object, TodoLine] = {}
         for line in self.todos[1:]:
             joins = line.member == self.who and line.about and not line.links
             key = (line.title, line.due_on) if joins else id(line)
-            if first := found.get(key):
+            if first := merged.get(key):
                 links = (*(first.links or ((first.about, first.url),)), (line.about, line.url))
-                found[key] = replace(first, about="", links=links)
+                merged[key] = replace(first, about="", links=links)
             else:
-                found[key] = line
-        return list(found.values())
+                merged[key] = line
+        return list(merged.values())
 
     @property
     def later(self) -> list[TodoLine]:
@@ -182,7 +185,7 @@ class HomePage:
     def waiting(self) -> list[Waiting]:
         # In another role, the user's own report as a deputy counts among the outstanding ones.
         counts_reports = self.who.role != Role.DEPUTY
-        as_deputy = {one.pk for one in self.mine if counts_reports and one.role == Role.DEPUTY}
+        as_deputy = {membership.pk for membership in self.mine if counts_reports and membership.role == Role.DEPUTY}
         own = {todo.id for todo in self._own if todo.kind not in REPORTS or todo.asked not in as_deputy}
         return waiting_for(self.who, (todo for todo in self._seen if todo.seen and todo.pk not in own), self.plans)
 
@@ -192,7 +195,7 @@ class HomePage:
 
     @cached_property
     def _open(self) -> list[Plan]:
-        congresses = frozenset(one.congress_id for one in self.mine)
+        congresses = frozenset(membership.congress_id for membership in self.mine)
         return list(_plans(congresses=congresses, reminds=REMIND.flag(self.who), awaited=awaited_by(self.who)))
 
     @cached_property

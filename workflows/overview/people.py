@@ -25,7 +25,7 @@ class Person:
     user_id: int | None = None
 
 
-def people_behind(todos: Iterable[Todo]) -> dict[int, list[Person]]:
+def assignees_of(todos: Iterable[Todo]) -> dict[int, list[Person]]:
     """Return the assignees of each to-do, by its primary key, in at most two queries."""
     todos = list(todos)
     people: dict[Addressee, list[Person]] = defaultdict(list)
@@ -33,7 +33,9 @@ def people_behind(todos: Iterable[Todo]) -> dict[int, list[Person]]:
         for key in ("member", who.pk), _holder(who), *([_deputy(who)] if who.role == Role.DEPUTY else []):
             people[key].append(_person(who))
     unseated = {todo.deputy_id for todo in todos if todo.deputy_id and _deputy(todo) not in people}
-    called = {pk: [Person(one.distinct_name, one.phone)] for pk, one in Deputy.objects.in_bulk(unseated).items()}
+    called = {
+        pk: [Person(deputy.distinct_name, deputy.phone)] for pk, deputy in Deputy.objects.in_bulk(unseated).items()
+    }
     return {todo.pk: people.get(addressee_of(todo)) or called.get(todo.deputy_id, []) for todo in todos}
 
 
@@ -63,9 +65,9 @@ def _memberships(todos: list[Todo]) -> list[Membership]:
     asked += [Q(pk__in=members), Q(role=Role.DEPUTY, deputy__in=deputies)]
     may_lapse = members or any(role in WITH_A_SEAT for _congress, role in offices)
     roles = in_force() if may_lapse else Membership.objects.filter(ended_at=None)
-    found = roles.filter(reduce(or_, asked)).select_related("user", "deputy")
+    matching = roles.filter(reduce(or_, asked)).select_related("user", "deputy")
     named = "user__name", "user__phone", "deputy__name", "deputy__mark", "deputy__phone"
-    return list(found.only("congress", "role", "group", "department", *named))
+    return list(matching.only("congress", "role", "group", "department", *named))
 
 
 def _person(who: Membership) -> Person:

@@ -19,8 +19,8 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.plan.transitions import REMIND
 from workflows.overview.chat_texts import ChatTexts
-from workflows.overview.inbox import Line, lines
-from workflows.overview.people import Person, people_behind
+from workflows.overview.inbox import TodoRow, lines
+from workflows.overview.people import Person, assignees_of
 
 PLEASE = gettext_noop("%(step)s: due on %(date)s. This needs your prompt attention. %(about)s")
 
@@ -29,7 +29,7 @@ PLEASE = gettext_noop("%(step)s: due on %(date)s. This needs your prompt attenti
 class Awaited:
     """A to-do that the user is waiting for, with its assignees."""
 
-    line: Line
+    line: TodoRow
     people: list[Person]
     reminded_on: date | None
     texts: ChatTexts
@@ -47,11 +47,11 @@ class Awaited:
 
 def awaited(plan: Plan, by: Membership, kinds: Iterable[str] = ()) -> list[Awaited]:
     """Return other people's dated to-dos in this plan, the earliest first. A group leader sees only the group's."""
-    found = dated_todos(plan, by)
-    found = found.filter(kind__in=kinds) if kinds else found
-    others = _others(found, by)
+    todos = dated_todos(plan, by)
+    todos = todos.filter(kind__in=kinds) if kinds else todos
+    others = _others(todos, by)
     days = last_reminded(person.user_id for people in others.values() for person in people if person.user_id)
-    shown = (line for line in lines(found) if others[line.todo.pk])
+    shown = (line for line in lines(todos) if others[line.todo.pk])
     texts = ChatTexts(plan.congress, [plan])
     return [Awaited(line, others[line.todo.pk], days.get(line.todo.pk), texts) for line in shown]
 
@@ -79,18 +79,18 @@ def to_chase(todos: Sequence[Todo], by: Membership) -> int:
 
 
 def _others(todos: Iterable[Todo], by: Membership) -> dict[int, list[Person]]:
-    people = people_behind(todos)
+    people = assignees_of(todos)
     return {todo: [person for person in behind if person.user_id != by.user_id] for todo, behind in people.items()}
 
 
 def dated_todos(plan: Plan, by: Membership) -> QuerySet[Todo]:
-    found = Todo.objects.filter(period=period_of(plan), due_on__isnull=False).order_by("due_on", "pk")
-    return found if by.role in SEES_WHOLE_CONGRESS else found.filter(group=by.group_id or 0)
+    todos = Todo.objects.filter(period=period_of(plan), due_on__isnull=False).order_by("due_on", "pk")
+    return todos if by.role in SEES_WHOLE_CONGRESS else todos.filter(group=by.group_id or 0)
 
 
-def next_day(found: Iterable[Awaited]) -> date | None:
+def next_day(rows: Iterable[Awaited]) -> date | None:
     """Return the next due date from today on, or the latest one if everything is overdue."""
-    return _next_of([one.line.todo.due_on for one in found if one.line.todo.due_on])
+    return _next_of([row.line.todo.due_on for row in rows if row.line.todo.due_on])
 
 
 def _next_of(days: list[date]) -> date | None:
@@ -102,12 +102,12 @@ def _next_of(days: list[date]) -> date | None:
 def remind_people(*, plan: Plan, todos: Iterable[int], by: Membership) -> Logged[int]:
     """Remind the assignees of these to-dos (primary keys), at most once a day. Return the number of notices sent."""
     chosen = set(todos)
-    asked = (one for one in awaited(plan, by) if one.line.todo.pk in chosen)
-    notices = send([_reminder(one.line, person.user_id) for one in asked for person in one.people if person.user_id])
+    asked = (row for row in awaited(plan, by) if row.line.todo.pk in chosen)
+    notices = send([_reminder(row.line, person.user_id) for row in asked for person in row.people if person.user_id])
     return Logged(len(notices), {"notices": len(notices)})
 
 
-def _reminder(line: Line, user_id: int) -> Notice:
+def _reminder(line: TodoRow, user_id: int) -> Notice:
     todo, today = line.todo, timezone.localdate()
     facts = serialise({"step": line.title, "about": line.about, "date": todo.due_on or today})
     facts |= refer_to_subject("about", todo.subject_type, todo.subject_id)

@@ -27,7 +27,7 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     rules = rules_of(plan)
     joined = joined_plans(plan)
     plans, every = [plan, *joined], [rules, *map(rules_of, joined)]
-    marks = list(dict.fromkeys(mark for each in every for mark in each.marks))
+    marks = list(dict.fromkeys(mark for plan_rules in every for mark in plan_rules.marks))
     seen = assessments_seen_by(reader).filter(counted_in(plan))
     readable = visible_to(reader).filter(assessment__plan__in=plans)
     grades = GradeCount.objects.filter(result__in=readable).values_list("result__assessment", "grade", "count")
@@ -59,15 +59,15 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     ]
     rows: list[list[Value]] = []
     by_hand: list[str | None] = []
-    for pk, name, group, part, reason, words, reads_items in listed:
+    for pk, name, group, part, reason, word_count, reads_items in listed:
         *outcome, times_typed = results.get(pk, [None] * len(figures))
         votes = [counts.get((pk, grade)) for grade in marks]
         account = accounts[pk].counts
         problems = [account.raised, account.solved] if reads_items else [None, None]
         label = Assessment(participation=part, participation_reason=reason).get_participation_display()
-        rows.append([name, group, label, words, *votes, *outcome, *problems])
+        rows.append([name, group, label, word_count, *votes, *outcome, *problems])
         by_hand.append(None if times_typed is None else way_of(times_typed))
-    if not all(each.is_plain_vote for each in every):
+    if not all(plan_rules.is_plain_vote for plan_rules in every):
         summaries = {result.assessment_id: result.summary for result in readable}
         heading.append(_("Vote result"))
         rows = [[*row, summaries.get(line[0])] for row, line in zip(rows, listed, strict=True)]

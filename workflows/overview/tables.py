@@ -34,16 +34,20 @@ if TYPE_CHECKING:
 
 
 def report(assessment: Any, year: Year) -> tuple[object, str]:
-    found = getattr(assessment, "report", None)
-    if found is None:
+    duty_report = getattr(assessment, "report", None)
+    if duty_report is None:
         return None, ""
-    if {ReportState.DRAFTING: "drafting", ReportState.SUBMITTED: "review"}.get(found.state) in year.plan.on_paper:
+    if {ReportState.DRAFTING: "drafting", ReportState.SUBMITTED: "review"}.get(duty_report.state) in year.plan.on_paper:
         return gettext("Stage done on paper"), "done"
-    if found.state != "accepted" and getattr(getattr(assessment, "result", None), "tally_id", None):
+    if duty_report.state != "accepted" and getattr(getattr(assessment, "result", None), "tally_id", None):
         # the meeting was held on paper: nobody waits for the report
-        return gettext("Not entered") if found.state == ReportState.DRAFTING else ReportState(found.state).label, ""
-    late = found.state in {ReportState.DRAFTING, ReportState.RETURNED} and assessment.is_late
-    return ReportState(found.state).label, "done" if found.state == "accepted" else "late" if late else "now"
+        return gettext("Not entered") if duty_report.state == ReportState.DRAFTING else ReportState(
+            duty_report.state
+        ).label, ""
+    late = duty_report.state in {ReportState.DRAFTING, ReportState.RETURNED} and assessment.is_late
+    return ReportState(
+        duty_report.state
+    ).label, "done" if duty_report.state == "accepted" else "late" if late else "now"
 
 
 def opinions(assessment: Any, _year: Year) -> tuple[object, str]:
@@ -57,16 +61,16 @@ def meeting(assessment: Any, _year: Year) -> tuple[object, str]:
 
 def result(assessment: Any, year: Year) -> tuple[object, str]:
     """Return the cell for a deputy's result. A user who may not read the result sees only that it was counted."""
-    found = getattr(assessment, "result", None)
-    if found is None:
+    vote_result = getattr(assessment, "result", None)
+    if vote_result is None:
         return None, ""
     if not assessment.reads_result:
         return gettext("counted"), "done"
-    by_hand = found.tally.way if found.tally else ""
-    words = " · ".join(filter(None, [found.summary, str(ResultState(found.state).label), by_hand]))
-    if found.state == ResultState.DISPUTED:
-        return words, "late"
-    return words, "wait" if found.is_last or found.grade in poor_grades(year.rules) else "done"
+    by_hand = vote_result.tally.way if vote_result.tally else ""
+    text = " · ".join(filter(None, [vote_result.summary, str(ResultState(vote_result.state).label), by_hand]))
+    if vote_result.state == ResultState.DISPUTED:
+        return text, "late"
+    return text, "wait" if vote_result.is_last or vote_result.grade in poor_grades(year.rules) else "done"
 
 
 def items(assessment: Any, _year: Year) -> tuple[object, str]:
@@ -78,8 +82,8 @@ def items(assessment: Any, _year: Year) -> tuple[object, str]:
     if assessment.is_escalated:
         return gettext("%(over)s/%(of)s, escalated") % {"over": closed, "of": raised}, "late"
     if carried := assessment.items_carried:
-        words = gettext("%(over)s/%(of)s, carried over: %(carried)s")
-        return words % {"over": closed, "of": raised, "carried": carried}, "now"
+        template = gettext("%(over)s/%(of)s, carried over: %(carried)s")
+        return template % {"over": closed, "of": raised, "carried": carried}, "now"
     return f"{closed}/{raised}", "done" if closed == raised else "now"
 
 
@@ -165,9 +169,9 @@ class YearTable(Table):
         if record.is_late:
             parts.append(format_html('<span class="state late">{}</span>', gettext("late")))
         if record.participation != Participation.ACTIVE:
-            words = record.get_participation_display()
+            label = record.get_participation_display()
             reason = self.year.inside and not record.ended_with_term and record.participation_reason
-            parts.append(format_html('<p class="soft">{}</p>', labelled(words, reason) if reason else words))
+            parts.append(format_html('<p class="soft">{}</p>', labelled(label, reason) if reason else label))
         return SafeString(" ".join(parts))
 
     def render_opinions(self, record: Any, column: StageColumn) -> object:

@@ -82,7 +82,7 @@ def open_meeting(*, by: Membership) -> tuple[Meeting, str]:
     return meeting, own
 
 
-def go_on(*, meeting: Meeting, by: Membership, until: str = "") -> None:
+def run_remaining_steps(*, meeting: Meeting, by: Membership, until: str = "") -> None:
     """Do the run sheet's remaining steps, stopping before one of the kind `until`. The visitor may have done some."""
     while (step := open_step(meeting)) and step.kind != until and (poll := poll_of(meeting)):
         if step.kind == steps.CLOSE_VOTE:
@@ -126,13 +126,15 @@ def tour(request: MemberRequest) -> HttpResponse:
         is_stranded = "again" in request.POST and not _slip(request, meeting)
         if is_stranded or ("open" in request.POST and not _is_voting(meeting)):
             if meeting:
-                go_on(meeting=meeting, by=by)
+                run_remaining_steps(meeting=meeting, by=by)
             opened, slip = open_meeting(by=by)
             request.session[SLIP] = [opened.code, slip]
         elif "announce" in request.POST and meeting:
-            go_on(meeting=meeting, by=by, until=steps.CLOSE)  # the hall screen shows the result until closing
+            run_remaining_steps(
+                meeting=meeting, by=by, until=steps.CLOSE
+            )  # the hall screen shows the result until closing
         elif "close" in request.POST and meeting:
-            go_on(meeting=meeting, by=by)
+            run_remaining_steps(meeting=meeting, by=by)
 
     then = redirect("single_meeting", meeting.code) if "close" in request.POST and meeting else redirect("tour")
     facts = partial(_facts, request, meeting)

@@ -33,11 +33,11 @@ from evaluation.outcomes.figures.county.presenters import READERS_OF_RETURNS, Su
 from evaluation.outcomes.figures.returns.years import years_of
 from workflows.definitions import flow_of
 from workflows.deployment import is_deploying, unfinished_deployment
-from workflows.health import further_signs, health_checks, overdue_backup
+from workflows.health import health_checks, overdue_backup, slow_checks
 from workflows.overview.chart import draw
 from workflows.overview.confirming_date import clock_facts
 from workflows.overview.desk import desks_of, stage_rows
-from workflows.overview.health_of_documents import document_signs
+from workflows.overview.health_of_documents import document_checks
 from workflows.overview.home import HomePage
 from workflows.overview.inbox import done_by
 from workflows.overview.newcomer import newcomer
@@ -118,7 +118,7 @@ def health(request: MemberRequest) -> HttpResponse:
     """Show the system status to an administrator. Monitoring programs use `health.HealthMiddleware` instead."""
     if (administrator := administrator_of(request)) is None:
         raise Http404
-    signs = [*health_checks(), *further_signs(may_back_up=backup_keeper_of(request) is not None), *document_signs()]
+    signs = [*health_checks(), *slow_checks(may_back_up=backup_keeper_of(request) is not None), *document_checks()]
     return render(request, "workflows/health.html", {"signs": signs, "administrator": administrator})
 
 
@@ -241,11 +241,11 @@ def remind_people(request: MemberRequest, code: str) -> HttpResponse:
                 request, _("No reminders sent. Everyone selected has already been reminded today or has no account.")
             )
         return redirect("my_todos")
-    found = awaited(plan, request.membership, request.GET.getlist("kind"))
+    rows = awaited(plan, request.membership, request.GET.getlist("kind"))
     # With `?kind=`, all to-dos of that kind are ticked, to match the count on the button that led here.
-    until = date.max if "kind" in request.GET else next_day(found)
-    facts = {"plan": plan, "awaited": found, "until": until, "can_send": any(one.has_account for one in found)}
-    return render(request, "workflows/remind.html", facts | {"chat_text": text_for_group(plan, found, until)})
+    until = date.max if "kind" in request.GET else next_day(rows)
+    facts = {"plan": plan, "awaited": rows, "until": until, "can_send": any(row.has_account for row in rows)}
+    return render(request, "workflows/remind.html", facts | {"chat_text": text_for_group(plan, rows, until)})
 
 
 @require_safe

@@ -26,7 +26,7 @@ from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.todos import CARRY_OUT, RULE
 from workflows.kinds import PRIVATE
 from workflows.overview.chat_texts import REPORTS, ChatTexts
-from workflows.overview.people import Addressee, Person, addressee_of, people_behind
+from workflows.overview.people import Addressee, Person, addressee_of, assignees_of
 
 SHOWN = 5  # people named for each kind of to-do; the year's page lists all
 
@@ -95,8 +95,8 @@ def todos_seen_by(mine: Iterable[Membership], under_way: Iterable[Plan]) -> list
     todos = Todo.objects.filter(period__in=[period_of(plan) for plan in under_way]).exclude(kind__in=PRIVATE)
     telling = todos.exclude(kind=RULE.name)
     of_each_kind = telling.order_by().values("period", "kind").annotate(first=Min("pk")).values("first")
-    found = todos.filter(seen | Q(pk__in=of_each_kind)).annotate(seen=ExpressionWrapper(seen, BooleanField()))
-    return list(found.values_list("pk", "period", "kind", "congress_id", "seen", *WRITTEN, named=True))
+    rows = todos.filter(seen | Q(pk__in=of_each_kind)).annotate(seen=ExpressionWrapper(seen, BooleanField()))
+    return list(rows.values_list("pk", "period", "kind", "congress_id", "seen", *WRITTEN, named=True))
 
 
 def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan]) -> list[Waiting]:
@@ -105,10 +105,10 @@ def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan
     sorts: dict[tuple[str, tuple[str, ...]], list[Todo]] = defaultdict(list)
     for todo in todos:
         sorts[todo.period, REPORTS if todo.kind in REPORTS else (todo.kind,)].append(todo)
-    samples = {sort: _to_look_up(found) for sort, found in sorts.items()}
-    people = people_behind(todo for named, _others in samples.values() for todo in named)
+    samples = {sort: _to_look_up(of_kind) for sort, of_kind in sorts.items()}
+    people = assignees_of(todo for named, _others in samples.values() for todo in named)
     waiting = []
-    for (period, kinds), found in sorts.items():
+    for (period, kinds), of_kind in sorts.items():
         plan, (named, others) = plans[period], samples[period, kinds]
         awaited: dict[Person, date | None] = {}
         for todo in named:
@@ -117,13 +117,13 @@ def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan
                     awaited.setdefault(person, todo.due_on)
         of, count = plan.asked if kinds == REPORTS else 0, len(awaited) + others
         if awaited:
-            first, shown = found[0], list(awaited)[:SHOWN]
+            first, shown = of_kind[0], list(awaited)[:SHOWN]
             days = tuple(awaited[person] for person in shown)
             days = days if set(days) != {first.due_on} else ()
             text = ChatTexts(who.congress, [plan]).for_group([first]) if plan.reminds else ""
             waiting.append(
                 Waiting(
-                    plan, kinds, shown, count, len(found), first.due_on, of, plan.reminds, first.deputy_id, days, text
+                    plan, kinds, shown, count, len(of_kind), first.due_on, of, plan.reminds, first.deputy_id, days, text
                 )
             )
     return waiting
@@ -134,11 +134,11 @@ def _to_look_up(todos: list[Todo]) -> tuple[list[Todo], int]:
 
     Deputies are included only among the first `SHOWN` assignees.
     """
-    each: dict[Addressee, Todo] = {}
+    earliest: dict[Addressee, Todo] = {}
     for todo in todos:
-        each.setdefault(addressee_of(todo), todo)
-    named = [todo for number, todo in enumerate(each.values()) if number < SHOWN or not todo.deputy_id]
-    return named, len(each) - len(named)
+        earliest.setdefault(addressee_of(todo), todo)
+    named = [todo for number, todo in enumerate(earliest.values()) if number < SHOWN or not todo.deputy_id]
+    return named, len(earliest) - len(named)
 
 
 def _seen(who: Membership) -> Q:

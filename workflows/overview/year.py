@@ -193,8 +193,10 @@ class Year:
         count = max((step.open_items for step in self._dated_steps), default=0) if self.inside else 0
         if self.inside and not count and any(step.has_carried for step in self._dated_steps):
             return _("Open items were carried over")
-        words = _("Stage over; items still open: %d") if self.rules.sign_off else _("Measures drawn up; still open: %d")
-        return words % count if count else ""
+        template = (
+            _("Stage over; items still open: %d") if self.rules.sign_off else _("Measures drawn up; still open: %d")
+        )
+        return template % count if count else ""
 
     @property
     def _has_items(self) -> bool:
@@ -282,8 +284,8 @@ class Year:
 
     @cached_property
     def counts(self) -> dict[str, int]:
-        found = _counts(self._seen, subject_is_late(), self._escalated, rated_in(self.rules))
-        return Counter(*found)  # all 0 while nobody takes part
+        totals = _counts(self._seen, subject_is_late(), self._escalated, rated_in(self.rules))
+        return Counter(*totals)  # all 0 while nobody takes part
 
     @property
     def accepted_label(self) -> str:
@@ -333,8 +335,8 @@ def _lines(seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment]:
     """
     places = AgendaItem.objects.filter(assessment=OuterRef("pk"), meeting__practice_of=None)
     places = places.order_by("-meeting__starts_at", "-pk")
-    found = Assessment.objects.filter(seen).select_related("mandate__deputy", "group", "report", "result__tally")
-    return found.annotate(
+    assessments = Assessment.objects.filter(seen).select_related("mandate__deputy", "group", "report", "result__tally")
+    return assessments.annotate(
         is_late=late,
         is_escalated=escalated,
         meeting_state=Subquery(places.values("meeting__state")[:1]),
@@ -363,5 +365,5 @@ def _counts(seen: Q, late: Q, escalated: Q, rated: Q) -> QuerySet[Assessment, An
         "reported_upward": Count("plan__upward_report"),
     }
     taking_part = Assessment.objects.filter(seen, participation=Participation.ACTIVE).order_by()
-    found: QuerySet[Assessment, Any] = taking_part.values("participation").annotate(**counts).values(*counts)
-    return found
+    totals: QuerySet[Assessment, Any] = taking_part.values("participation").annotate(**counts).values(*counts)
+    return totals

@@ -66,8 +66,8 @@ class YearCharts:
     @cached_property
     def topics(self) -> Chart:
         """Return the chart of the opinions' topics. It is empty for a deputy or a higher congress."""
-        found = self.opinions.order_by().values_list("tags").annotate(times=Count("pk"))
-        return topics_chart(Counter(tag for tags, times in found for tag in tags * times))
+        tag_counts = self.opinions.order_by().values_list("tags").annotate(times=Count("pk"))
+        return topics_chart(Counter(tag for tags, times in tag_counts for tag in tags * times))
 
     @cached_property
     def results(self) -> list[Result]:
@@ -82,13 +82,13 @@ class YearCharts:
         shown = "grade", "standing_json", "base", "returned", "abstained", "invalid", "invalid_rows", "tally"
         seen = seen.only(*shown, "assessment__plan", "assessment__group__name", *subject_columns("assessment__"))
         seen = results.noting_own(seen, self.reader, shown_here)
-        found = list(
+        ordered = list(
             seen.order_by(
                 F("assessment__plan__part_of").asc(nulls_first=True), "assessment__group__order", "assessment__order"
             )
         )
-        prefetch_related_objects(found if len(found) <= MOST_BARS else found[:1], "grades")
-        return found
+        prefetch_related_objects(ordered if len(ordered) <= MOST_BARS else ordered[:1], "grades")
+        return ordered
 
     @cached_property
     def left_out(self) -> str:
@@ -144,7 +144,7 @@ class YearCharts:
                 "grade": glossed(series[0]),
             }
         rows = [(name, [given[grade] for grade in series]) for name, given in counted.items()]
-        patterns = [looks[one] for one in series]
+        patterns = [looks[grade] for grade in series]
         return {
             "title": title,
             "head": head,
@@ -157,12 +157,12 @@ class YearCharts:
     def coverage(self) -> Chart:
         """Return the chart of how many deputies of each group have reported in this term."""
         group = self.reader.group_id if self.reader.role == Role.GROUP_LEADER else None
-        found = covered(self.plan, group) if self.year.inside else []
-        done, of = sum(done for _name, done, _of in found), sum(of for _name, _done, of in found)
+        groups = covered(self.plan, group) if self.year.inside else []
+        done, of = sum(done for _name, done, _of in groups), sum(of for _name, _done, of in groups)
         title = _("%(done)s of %(of)s deputies have reported this term") % {"done": done, "of": of}
         if done == of:
             title = _("All %(of)s deputies have reported this term") % {"of": of}
-        return _reached(title, _("Group"), [(name or self.plan.congress.name, done, of) for name, done, of in found])
+        return _reached(title, _("Group"), [(name or self.plan.congress.name, done, of) for name, done, of in groups])
 
     @cached_property
     def rectification(self) -> Chart:
@@ -179,8 +179,8 @@ class YearCharts:
         elif over < of:
             title = _("%(open)s of %(of)s problems still open") % {"of": of, "open": of - over}
         if counts.ended:
-            words = _("Problems signed off: %(over)s, still open: %(open)s, discontinued: %(ended)s")
-            title = words % {"over": over, "open": of - over, "ended": counts.ended}
+            template = _("Problems signed off: %(over)s, still open: %(open)s, discontinued: %(ended)s")
+            title = template % {"over": over, "open": of - over, "ended": counts.ended}
         return chart | {"title": title}
 
     @property
@@ -192,10 +192,12 @@ class YearCharts:
     @property
     def in_work(self) -> list[str]:
         """Return the texts of the most urgent problems that are still open."""
-        found = rectification.visible_to(self.reader).filter(assessment__plan=self.plan).exclude(state__in=OVER)
+        open_items = rectification.visible_to(self.reader).filter(assessment__plan=self.plan).exclude(state__in=OVER)
         return [
             item.problem
-            for item in found.filter(is_proposal=False).order_by(F("due_on").asc(nulls_last=True), "pk")[:MOST_IN_WORK]
+            for item in open_items.filter(is_proposal=False).order_by(F("due_on").asc(nulls_last=True), "pk")[
+                :MOST_IN_WORK
+            ]
         ]
 
     def __iter__(self) -> Iterator[tuple[str, Chart]]:

@@ -43,8 +43,8 @@ class YearPage:
         given = sum(result.grade == best for result in results)
         if not given:
             return _("%(of)s deputies reported and were evaluated") % {"of": len(results)}
-        words = _("%(of)s deputies reported, %(count)s graded “%(grade)s”")
-        return words % {"of": len(results), "count": given, "grade": glossed(best)}
+        template = _("%(of)s deputies reported, %(count)s graded “%(grade)s”")
+        return template % {"of": len(results), "count": given, "grade": glossed(best)}
 
     @property
     def figures(self) -> list[Figure]:
@@ -57,14 +57,14 @@ class YearPage:
         is_one_vote = any(result.present == voted for result in rated)
         people = pgettext("counted", "people") if is_one_vote else pgettext("counted", "attendances")
         deputies, reports = pgettext("counted", "deputies"), pgettext("counted", "reports")
-        found = [
+        preferred = [
             (_("Deputies reporting"), counts["deputies"], deputies),
             (_("Voter opinions"), opinions, pgettext("counted", "opinions")),
             (_("Took part in the vote"), voted, people),
             (_("Problems resolved"), self.charts.solved[0], pgettext("counted", "problems")),
         ]
         more = [(_("Reports accepted"), counts["accepted"], reports), (_("Evaluated"), counts["graded"], deputies)]
-        return [*(figure for figure in found if figure[1]), *more][:FIGURES]
+        return [*(figure for figure in preferred if figure[1]), *more][:FIGURES]
 
     def svg(self) -> str:
         page = Drawing(*PAGE)
@@ -114,8 +114,8 @@ class YearPage:
         y = page.paragraph(x, y, str(self.charts.rectification["title"]), TITLE, COLUMN, bold=True)
         y = draw_tally(page, *self.charts.solved, x, y - TEXT * 0.8, COLUMN)
         if names := [name.rstrip("。.") for name in self.charts.in_work]:
-            words = _("In progress: %(problems)s") % {"problems": pgettext("between problems", ";").join(names)}
-            y = page.paragraph(x, y + TEXT * 1.6, words, TEXT, COLUMN, most=3)
+            text = _("In progress: %(problems)s") % {"problems": pgettext("between problems", ";").join(names)}
+            y = page.paragraph(x, y + TEXT * 1.6, text, TEXT, COLUMN, most=3)
         return y + TITLE * 1.6
 
     def _foot(self, page: Drawing) -> None:

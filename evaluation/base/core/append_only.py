@@ -21,7 +21,10 @@ def statements(table: str, vendor: str) -> list[str]:
     why = f"rows of {table} are never changed"
     if vendor != "postgresql":
         refuse = f"BEGIN SELECT RAISE(ABORT, '{why}'); END"
-        return [f"CREATE TRIGGER {table}_no_{e.lower()} BEFORE {e} ON {table} {refuse}" for e in ("UPDATE", "DELETE")]
+        return [
+            f"CREATE TRIGGER {table}_no_{event.lower()} BEFORE {event} ON {table} {refuse}"
+            for event in ("UPDATE", "DELETE")
+        ]
     return [
         f"CREATE FUNCTION {table}_kept() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION '{why}'; END $$",
         f"CREATE TRIGGER {table}_kept BEFORE UPDATE OR DELETE ON {table} FOR EACH ROW EXECUTE FUNCTION {table}_kept()",

@@ -21,19 +21,19 @@ if TYPE_CHECKING:
 
     from evaluation.base.roster.models import Membership
 
-_Held = dict[str, list[tuple["Membership", "Model"]]]  # action name → (actor, target) of each event
-_held: ContextVar[_Held | None] = ContextVar("held_events", default=None)
-_left: ContextVar[dict[Hashable, Callable[[], object]] | None] = ContextVar("left_to_the_end", default=None)
+_HeldEvents = dict[str, list[tuple["Membership", "Model"]]]  # action name → (actor, target) of each event
+_held: ContextVar[_HeldEvents | None] = ContextVar("held_events", default=None)
+_deferred: ContextVar[dict[Hashable, Callable[[], object]] | None] = ContextVar("left_to_the_end", default=None)
 
 
 @contextmanager
-def told_together(*actions: str) -> Iterator[None]:
+def batched_events(*actions: str) -> Iterator[None]:
     """Send `event_logged` once for each of these actions, at the end of the block, with all the action's targets.
 
     The audit log is still written at once. The block must be one transaction that rolls back as a whole. It must not
     read to-dos, because they are not refreshed until it ends.
     """
-    held: _Held = {action: [] for action in actions}
+    held: _HeldEvents = {action: [] for action in actions}
     token = _held.set(held)
     try:
         yield
@@ -41,28 +41,28 @@ def told_together(*actions: str) -> Iterator[None]:
         _held.reset(token)
     for action, events in held.items():
         if events:
-            _tell(events[-1][0], action, [target for _by, target in events])
+            _send_event_logged(events[-1][0], action, [target for _by, target in events])
 
 
 @contextmanager
-def in_one_go() -> Iterator[None]:
-    """Mark a block of many actions in one transaction, and run the work deferred by `at_the_end` when it ends."""
+def deferring_work() -> Iterator[None]:
+    """Mark a block of many actions in one transaction, and run the work deferred by `defer` when it ends."""
     left: dict[Hashable, Callable[[], object]] = {}
-    token = _left.set(left)
+    token = _deferred.set(left)
     try:
         yield
     finally:
-        _left.reset(token)
+        _deferred.reset(token)
     for work in left.values():
         work()
 
 
-def at_the_end(key: Hashable, work: Callable[[], object]) -> bool:
-    """Defer `work` to the end of the `in_one_go` block, once for each key.
+def defer(key: Hashable, work: Callable[[], object]) -> bool:
+    """Defer `work` to the end of the `deferring_work` block, once for each key.
 
     Outside such a block, defer nothing and return False.
     """
-    if (left := _left.get()) is not None:
+    if (left := _deferred.get()) is not None:
         left[key] = work
     return left is not None
 
@@ -89,8 +89,8 @@ def log_events(by: Membership, action: str, targets: Sequence[Model], **facts: s
     if (held := _held.get()) and action in held:
         held[action] += [(by, target) for target in targets]
     else:
-        _tell(by, action, targets)
+        _send_event_logged(by, action, targets)
 
 
-def _tell(by: Membership, action: str, targets: Sequence[Model]) -> None:
+def _send_event_logged(by: Membership, action: str, targets: Sequence[Model]) -> None:
     event_logged.send(AuditEvent, by=by, action=action, targets=targets)

@@ -72,7 +72,7 @@ def statutory_days(year: int) -> Mapping[date, Holiday]:
 
 
 @cache
-def _shipped(year: int) -> Arrangement | None:
+def _from_library(year: int) -> Arrangement | None:
     """Return the year's arrangement from the `holidays` library, or None if the library lacks the announcement.
 
     The library lists working weekends only for announced years. For other years its days in lieu are guesses.
@@ -90,7 +90,7 @@ def _shipped(year: int) -> Arrangement | None:
 
 
 def _arrangement(year: int, entries: Entries) -> Arrangement | None:
-    return next((entry for entry in reversed(entries) if entry.year == year), None) or _shipped(year)
+    return next((entry for entry in reversed(entries) if entry.year == year), None) or _from_library(year)
 
 
 def arrangement_of(year: int) -> Arrangement | None:
@@ -100,7 +100,7 @@ def arrangement_of(year: int) -> Arrangement | None:
 
 def is_known(year: int) -> bool:
     """Return whether the announced days off and working weekends of this year are known."""
-    return bool(_shipped(year) or arrangement_of(year))
+    return bool(_from_library(year) or arrangement_of(year))
 
 
 def missing_year(today: date) -> int | None:
@@ -141,11 +141,11 @@ def working_days_from(day: date, count: int) -> date:
 
     A count of zero gives `day` itself if it is a working day, and otherwise the next working day.
     """
-    return _counted(day, count, _entries())
+    return _add_working_days(day, count, _entries())
 
 
 @lru_cache(maxsize=4096)  # lists repeat the same few dates
-def _counted(day: date, count: int, entries: Entries) -> date:
+def _add_working_days(day: date, count: int, entries: Entries) -> date:
     step = timedelta(days=-1 if count < 0 else 1)
     left = abs(count)
     while left or not _works(day, entries):
@@ -162,7 +162,7 @@ def last_day_as_told(day: date, told_on: date) -> date:
     """
     entries = _entries()
     earlier = sum(entry.entered_on < told_on for entry in entries)
-    return max(_counted(day, 0, entries[:count]) for count in range(earlier, len(entries) + 1))
+    return max(_add_working_days(day, 0, entries[:count]) for count in range(earlier, len(entries) + 1))
 
 
 def working_days_between(first: date, last: date) -> int:

@@ -43,10 +43,12 @@ def announce(
 
 def send(wanted: Sequence[Notice], *, outward: bool = True) -> list[Notice]:
     """Save and return the notices that their users have not received yet, in a constant number of queries."""
-    each = {(notice.about, notice.user_id): notice for notice in wanted}
-    earlier = Notice.objects.filter(about__in={about for about, _ in each}, user__in={user for _, user in each})
-    known = set(earlier.values_list("about", "user_id"))
-    notices = Notice.objects.bulk_create(notice for key, notice in each.items() if key not in known)
+    by_recipient = {(notice.about, notice.user_id): notice for notice in wanted}
+    earlier = Notice.objects.filter(
+        about__in={about for about, _ in by_recipient}, user__in={user for _, user in by_recipient}
+    )
+    already_sent = set(earlier.values_list("about", "user_id"))
+    notices = Notice.objects.bulk_create(notice for key, notice in by_recipient.items() if key not in already_sent)
     first = {notice.about: notice for notice in reversed(notices)} if outward else {}
     deliveries = (
         Job(

@@ -1,4 +1,4 @@
-"""Lists: one definition of columns gives the page, its form on a phone, its search and sorting, and the Excel file.
+"""The base for lists. One definition of columns gives the page, its phone layout, search, sorting and the Excel file.
 
 Each stage declares its lists in `tables.py`, with the columns of django-tables2:
 
@@ -19,7 +19,7 @@ Each stage declares its lists in `tables.py`, with the columns of django-tables2
 The view answers with `render_list(request, ReportsTable(reports), "report/reports.html", {...})`; the template says
 `{% include "ui/table.html" %}`, and `{% search_box … %}` where `search` is set. The same address with `?format=xlsx`
 gives all rows as an Excel file, which a worker makes if they are many. Cells hold dates and numbers as such; the page
-writes dates in words. The office can choose the file's columns (`list_columns`), among them those named in `optional`.
+writes dates in words. The office can choose the file's columns (`lists/columns.py`), including those in `optional`.
 Rows may be a queryset or a list; fetch what the cells show (`select_related`), or every row costs a query.
 """
 
@@ -251,7 +251,7 @@ def render_list(
         return leave_to_worker(request, str(table.title), table.data.data) or table_as_excel(request, table)
     if typed and table.search and (texts := table.text_search(typed)):
         table.search_is_cut = texts.is_cut()
-    if _is_of_rows(table.data.data):
+    if _is_model_queryset(table.data.data):
         _count_ahead(table, table.data.data, request.GET.get("page", ""))
     table.paginator = Paginator(table.rows, table.per_page)
     table.page = table.paginator.get_page(request.GET.get("page"))
@@ -274,7 +274,9 @@ def table_as_excel(request: HttpRequest, table: Table) -> HttpResponse:
             if on_progress:
                 on_progress(number, len(table.data.data))
         name = str(table.title)
-        sheet = Sheet(name, [each.heading for each in columns], lines[1:], name * table.has_title_row, table.notes())
+        sheet = Sheet(
+            name, [column.heading for column in columns], lines[1:], name * table.has_title_row, table.notes()
+        )
         return send_excel(name, [_without_empty_columns(sheet) if table.has_title_row else sheet])
 
 
@@ -310,7 +312,9 @@ def rows_as_excel(
     columns = columns_asked(request, offer)
     cells = (dict(zip(offer.usual, row, strict=False)) for row in rows)
     chosen = [[row.get(column.name) for column in columns] for row in cells]
-    return send_excel(title, [Sheet(title, [each.heading for each in columns], chosen, title * bool(signed), signed)])
+    return send_excel(
+        title, [Sheet(title, [column.heading for column in columns], chosen, title * bool(signed), signed)]
+    )
 
 
 def _count_ahead(table: Table, rows: QuerySet[Any], page: str) -> None:
@@ -321,7 +325,7 @@ def _count_ahead(table: Table, rows: QuerySet[Any], page: str) -> None:
     table.data._length = min(count, most)  # noqa: SLF001 - where the library keeps its own count
 
 
-def _is_of_rows(data: QuerySet[Any] | Sequence[Any]) -> TypeGuard[QuerySet[Any]]:
+def _is_model_queryset(data: QuerySet[Any] | Sequence[Any]) -> TypeGuard[QuerySet[Any]]:
     """Return whether `data` is a queryset of model instances, and not a `values()` queryset or a list."""
     return isinstance(data, QuerySet) and getattr(data, "_fields", None) is None
 
@@ -335,7 +339,7 @@ def _narrowed(table: Table, rows: QuerySet[Any]) -> QuerySet[Any]:
 
 
 def _completed(table: Table, rows: QuerySet[Any] | Sequence[Any]) -> list[Any]:
-    fetched = list(_narrowed(table, rows) if _is_of_rows(rows) else rows)
+    fetched = list(_narrowed(table, rows) if _is_model_queryset(rows) else rows)
     table.complete(fetched)
     return fetched
 
@@ -350,15 +354,19 @@ def statistics_as_excel(name: str, sections: Iterable[Any]) -> HttpResponse:
 
     Each section has a `title` and `lines`. Each line has `words`, `count` and `share`.
     """
-    rows = [(one.title, line.words, line.count, percent_of(line.share)) for one in sections for line in one.lines]
+    rows = [
+        (section.title, line.words, line.count, percent_of(line.share))
+        for section in sections
+        for line in section.lines
+    ]
     return as_excel(name, [_("Section"), _("Statistic"), _("Count"), _("Share (%)")], rows)
 
 
 def send_excel(name: str, sheets: Iterable[Sheet]) -> HttpResponse:
     """Return an Excel download with these worksheets. Times are converted to local time."""
-    local = [replace(sheet, rows=[[_on_the_wall(value) for value in row] for row in sheet.rows]) for sheet in sheets]
+    local = [replace(sheet, rows=[[_in_local_time(value) for value in row] for row in sheet.rows]) for sheet in sheets]
     return download(to_xlsx(local), f"{name}.xlsx", MEDIA_TYPE)
 
 
-def _on_the_wall(value: Value) -> Value:
+def _in_local_time(value: Value) -> Value:
     return timezone.localtime(value) if isinstance(value, datetime) else value

@@ -238,27 +238,33 @@ def may_record(by: Membership, transition: Transition[M], subject: Model, *, in_
 def allowed_among(by: Membership, transitions: Collection[Transition[M]], row: M) -> list[Transition[M]]:
     """Return the transitions that `by` may apply to the row now, in one query. Use it on pages with many buttons."""
     state = getattr(row, "state", None)
-    fitting = [one for one in transitions if one.role_may(by) and (not one.within or state in one.within)]
+    fitting = [
+        candidate
+        for candidate in transitions
+        if candidate.role_may(by) and (not candidate.within or state in candidate.within)
+    ]
     if not fitting:
         return []
-    return _open(fitting, fitting[0], row, [one.conditions(by) for one in fitting])
+    return _permitted_choices(fitting, fitting[0], row, [candidate.conditions(by) for candidate in fitting])
 
 
 def who_may(accounts: Sequence[Membership], transition: Transition[M], row: M) -> list[Membership]:
     """Return the memberships that have permission for this row, whatever its state, in one query."""
-    return _open(accounts, transition, row, [transition.people(by) for by in accounts])
+    return _permitted_choices(accounts, transition, row, [transition.people(by) for by in accounts])
 
 
-def _open(choices: Sequence[T], of: Transition[M], row: M, conditions: Sequence[Sequence[Condition]]) -> list[T]:
+def _permitted_choices(
+    choices: Sequence[T], of: Transition[M], row: M, conditions: Sequence[Sequence[Condition]]
+) -> list[T]:
     """Return the choices whose conditions all hold for the row. A condition that several share is evaluated once."""
-    asked = list(dict.fromkeys(one.holds for needed in conditions for one in needed))
+    asked = list(dict.fromkeys(condition.holds for needed in conditions for condition in needed))
     rows = of.rows().filter(pk=row.pk).order_by().values_list(*(_all_of([holds]) for holds in asked))
     met = {holds for flags in (rows[:1] if choices else ()) for holds, flag in zip(asked, flags, strict=True) if flag}
     return [choice for choice, needed in zip(choices, conditions, strict=True) if met.issuperset(_holds(needed))]
 
 
 def _holds(conditions: Sequence[Condition]) -> tuple[Q, ...]:
-    return tuple(one.holds for one in conditions)
+    return tuple(condition.holds for condition in conditions)
 
 
 def _all_of(holds: Sequence[Q]) -> ExpressionWrapper[Q]:

@@ -611,7 +611,7 @@ PARAMETERS: dict[str, Parameter] = {each.name: each.metadata["parameter"] for ea
 EDITED = tuple(key for key, parameter in PARAMETERS.items() if parameter.edited)
 FROZEN = frozenset(key for key, parameter in PARAMETERS.items() if parameter.frozen)
 # they add or remove work for somebody, so the page of rules shows them even where the scheme is silent
-OF_THE_ROAD = ("stages", "demanded", "channels", "reviewed_by", "peers_review", "objections", "sign_off")
+WORKFLOW_RULES = ("stages", "demanded", "channels", "reviewed_by", "peers_review", "objections", "sign_off")
 _STAGE_OF_PAPERS = {"opinion": Stage.OPINIONS, "feedback": Stage.FEEDBACK, "rectification": Stage.RECTIFICATION}
 # of the frozen ones, what an amendment can change until ballots are printed
 _OF_GRADES = frozenset(key for key in FROZEN if PARAMETERS[key].section == Section.GRADES)

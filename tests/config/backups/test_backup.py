@@ -199,7 +199,7 @@ def test_a_server_copies_its_backup_to_the_second_place(old: Path, tmp_path_fact
     with pytest.raises(CommandError, match="is saved, but could not be copied"):
         back_up_after(2, old.parent, also_there=True)
     assert not folder.exists()
-    assert "已断开" in str([sign.words for sign in health.further_signs() if not sign.well])
+    assert "已断开" in str([sign.words for sign in health.slow_checks() if not sign.well])
 
 
 def test_an_empty_installation_gives_neither_backup_nor_key(old: Path) -> None:

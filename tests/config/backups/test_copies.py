@@ -366,10 +366,10 @@ def test_the_demonstration_asks_for_a_second_place_once_somebody_enters_people(p
     note_end_of_made_up_rows()
     log_event(people.insider, "account.export", people.insider.user)
     assert "第二存放位置" not in clerk().get("/").text
-    assert "second_place" not in [sign.name for sign in health.worth_a_notice()]
+    assert "second_place" not in [sign.name for sign in health.problems_to_report()]
     Deputy.objects.create(congress=people.town, name="示例代表")
     note_end_of_made_up_rows()  # the next start
-    assert "second_place" in [sign.name for sign in health.worth_a_notice()]
+    assert "second_place" in [sign.name for sign in health.problems_to_report()]
     assert "第二存放位置" in clerk().get("/").text
 
 

@@ -93,6 +93,6 @@ def test_a_damaged_database_is_not_saved_as_a_backup(shipped, tmp_path):
 
 
 def test_system_status_names_the_versions(db, settings):
-    (sign,) = (sign for sign in health.further_signs() if sign.name == "versions")
+    (sign,) = (sign for sign in health.slow_checks() if sign.name == "versions")
     assert settings.RELEASE in sign.words
     assert f"SQLite {sqlite3.sqlite_version}" in sign.words or "PostgreSQL 1" in sign.words

@@ -201,7 +201,7 @@ def oss(db, pem: Path, settings, monkeypatch: pytest.MonkeyPatch):
 @pytest.mark.slow
 def test_storage_takes_files_and_its_check_really_writes(oss) -> None:
     def sign() -> health.HealthCheck:
-        return next(sign for sign in health.further_signs() if sign.name == "storage")
+        return next(sign for sign in health.slow_checks() if sign.name == "storage")
 
     default_storage.save("papers/plan.docx", ContentFile(b"plan"))
     assert sign().well

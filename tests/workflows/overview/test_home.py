@@ -25,7 +25,7 @@ from tests.workflows import play
 from tests.workflows.conftest import Committed
 from workflows.kinds import kinds
 from workflows.overview.home import HomePage, TodoLine
-from workflows.overview.inbox import Line, collections_of, todos_of
+from workflows.overview.inbox import TodoRow, collections_of, todos_of
 from workflows.overview.year import Year
 
 SignedIn = Callable[[Membership], Client]
@@ -222,7 +222,7 @@ def test_every_step_leads_to_a_page_that_opens(ours: Assessment, people: People,
     for name in kinds():
         todo, subject = (of_round, ours.plan) if name.startswith("cycle.") else (of_one, ours)
         todo.kind = name
-        views.append(Line(todo, subject.code, "").url)
+        views.append(TodoRow(todo, subject.code, "").url)
     assert len(views) > 10
     assert [view for view in views if browser.get(view).status_code == HTTPStatus.METHOD_NOT_ALLOWED] == []
 
@@ -271,7 +271,7 @@ def test_the_same_thing_about_several_people_is_one_line(people: People, town_pl
 )
 def test_a_todo_is_near_for_a_week_and_late_after_its_day(left, late, soon):
     today = date(2026, 11, 20)
-    line = Line(Todo(due_on=today + timedelta(left)), "", "", today)
+    line = TodoRow(Todo(due_on=today + timedelta(left)), "", "", today)
     assert (line.late, line.soon) == (late, soon)
 
 

@@ -23,7 +23,7 @@ ADD = gettext_noop(
     "Have you carried out any duties this month that the office does not know about? Add them by %(date)s."
 )
 BEFORE = 3  # working days before the next month
-LIVING = timedelta(days=180)  # a congress with no activity for this long gets no reminders
+ACTIVE_WITHIN = timedelta(days=180)  # a congress with no activity for this long gets no reminders
 
 
 def last_day(today: date) -> date:
@@ -45,8 +45,8 @@ def remind_deputies(work: Work) -> Ending | None:
     """Remind every deputy with an account, in congresses that record activities and have reminders switched on."""
     until = last_day(timezone.localdate(work.job.due_at))
     silent = DutyRules.objects.filter(reminds=False).values("congress")
-    living = Activity.objects.filter(begins_at__gte=timezone.now() - LIVING).values("congress")
-    for congress in Congress.objects.filter(pk__in=living).exclude(pk__in=silent):
+    active = Activity.objects.filter(begins_at__gte=timezone.now() - ACTIVE_WITHIN).values("congress")
+    for congress in Congress.objects.filter(pk__in=active).exclude(pk__in=silent):
         deputies = Membership.objects.filter(congress=congress, role=Role.DEPUTY, ended_at=None)
         announce(
             congress_id=congress.pk,

@@ -28,7 +28,7 @@ READY = gettext_noop("The Excel file “%(list)s” is ready.")
 def make_list(work: Work) -> Ending | None:
     """Make the file by calling the list's view as the user, so that it holds only what that user may see."""
     by = Membership.objects.select_related("user", "congress").get(pk=work.facts["by"], ended_at=None)
-    content = _ask(by, work)
+    content = _call_view(by, work)
     name = _file_path(work.job)
     default_storage.delete(name)  # an interrupted attempt may have left a file
     default_storage.save(name, ContentFile(content))
@@ -54,15 +54,15 @@ def _file_path(job: Job) -> str:
     return f"lists/{job.key.partition(':')[2]}.xlsx"
 
 
-def _ask(by: Membership, work: Work) -> bytes:
+def _call_view(by: Membership, work: Work) -> bytes:
     address, request = urlsplit(work.facts["address"]), HttpRequest()
     request.method, request.path, request.GET = "GET", address.path, QueryDict(address.query)
     request.META = {"SERVER_NAME": urlsplit(settings.PUBLIC_URL).hostname or "localhost", "SERVER_PORT": "443"}
     facts = {"user": by.user, "membership": by, "memberships": [by], "session": {}, "on_progress": work.progress}
     vars(request).update(facts, htmx=HtmxDetails(request))
-    request.resolver_match = found = resolve(request.path)
+    request.resolver_match = match = resolve(request.path)
     with translation.override(work.facts["language"]):
-        answer = found.func(request, *found.args, **found.kwargs)
+        answer = match.func(request, *match.args, **match.kwargs)
     return bytes(answer.content)
 
 

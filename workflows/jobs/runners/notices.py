@@ -14,7 +14,7 @@ from evaluation.base.core.models import Call, GroupChat, Job, Notice
 from evaluation.base.core.notices import announce
 from evaluation.base.roster.models import Deputy, Membership
 from evaluation.base.roster.states import Role
-from workflows.health import worth_a_notice
+from workflows.health import problems_to_report
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work
@@ -30,9 +30,9 @@ A_MINUTE = timedelta(minutes=1)
 def deliver(work: Work) -> None:
     """Queue an e-mail for each new notice of one announcement, or else put its recipient on the call list."""
     notices = Notice.objects.filter(about=work.facts["about"], pk__gte=work.facts["since"]).select_related("user")
-    known, office = _deputies(notices), _office(work.job.congress_id)
+    deputies, office = _deputies(notices), _office(work.job.congress_id)
     for notice in notices.filter(call__isnull=True):
-        deputy = known.get(notice.user_id)
+        deputy = deputies.get(notice.user_id)
         address = notice.user.email or (deputy.email if deputy else "")
         if address and mail.can_send():
             jobs.enqueue(
@@ -117,13 +117,13 @@ def report_health(_work: Work) -> Ending:
     Those of the highest offices are chosen if there are any, because a town cannot repair its city's server.
     """
     administrators = Membership.objects.filter(role=Role.ADMINISTRATOR, ended_at=None, user__is_active=True)
-    found = []
+    problems = []
     for reader in administrators.filter(congress__parent=None) or administrators:
         with translation.override(reader.user.language):
-            found += [(reader, sign.name, str(sign.words), str(sign.now)) for sign in worth_a_notice()]
+            problems += [(reader, sign.name, str(sign.words), str(sign.now)) for sign in problems_to_report()]
 
     def notify_administrators() -> None:
-        for reader, name, problem, remedy in found:
+        for reader, name, problem, remedy in problems:
             announce(
                 congress_id=reader.congress_id,
                 to=[reader.user_id],

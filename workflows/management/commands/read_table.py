@@ -102,7 +102,7 @@ class Command(BaseCommand):
 def _read(kind: str, file: Path, answers: dict[str, str], rules: str | None) -> dict[str, Any]:
     table = file.read_bytes()
     if kind == _RETURNS:
-        files = [replace(each, answers=answers) for each in unpacked([(file.name, table)])]
+        files = [replace(member, answers=answers) for member in unpacked([(file.name, table)])]
         return Batch(files, Offices(), None).as_data()
     layout = layout_of(kind, rules)
     return reading_data(

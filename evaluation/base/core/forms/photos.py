@@ -85,8 +85,8 @@ class PhotosField(FilesField):
     def clean(self, data: Any, initial: Any = None) -> list[Any]:
         photos = super().clean(data, initial)
         if len(photos) > self.most:
-            words = ngettext("Upload up to %d photo.", "Upload up to %d photos.", self.most) % self.most
-            raise forms.ValidationError(words)
+            message = ngettext("Upload up to %d photo.", "Upload up to %d photos.", self.most) % self.most
+            raise forms.ValidationError(message)
         return [cleaned_photo(photo) for photo in photos]
 
 

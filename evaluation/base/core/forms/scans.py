@@ -52,8 +52,8 @@ def read_scan(file: File[bytes]) -> ScannedFile:
     """
     path = PurePath(file.name or "")
     if file.size > LARGEST_FILE:
-        words = _("“%(name)s” is larger than %(limit)s MB. Scan it at a lower resolution or in parts.")
-        raise forms.ValidationError(words % {"name": path.name, "limit": MEGABYTES})
+        message = _("“%(name)s” is larger than %(limit)s MB. Scan it at a lower resolution or in parts.")
+        raise forms.ValidationError(message % {"name": path.name, "limit": MEGABYTES})
     data, stem = file.read(), path.stem[-100:]
     if ending := _ending_of(path.name, data):
         return ScannedFile(stem + ending, data)
@@ -62,8 +62,8 @@ def read_scan(file: File[bytes]) -> ScannedFile:
     except UnreadablePhotograph as error:
         if error.cause != "damaged":
             raise forms.ValidationError(str(refusal_of(error, path.name))) from None
-        words = _("“%(name)s” could not be opened as a photo, PDF or Word file. Choose another file or leave it out.")
-        raise forms.ValidationError(words % {"name": path.name}) from None
+        message = _("“%(name)s” could not be opened as a photo, PDF or Word file. Choose another file or leave it out.")
+        raise forms.ValidationError(message % {"name": path.name}) from None
 
 
 def _limits() -> str:

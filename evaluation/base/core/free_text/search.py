@@ -63,10 +63,10 @@ class SearchText(models.Model):
 
 def pairs_of(*texts: str) -> str:
     """Return the distinct bigrams of the texts, separated by spaces. Latin words and numbers are kept whole."""
-    found: set[str] = set()
+    bigrams: set[str] = set()
     for run in RUN.findall(unicodedata.normalize("NFKC", "\n".join(texts)).casefold()):
-        found |= {run} if not re.match(f"[{HAN}]", run) else {run[-1], *map("".join, pairwise(run))}
-    return " ".join(sorted(found))
+        bigrams |= {run} if not re.match(f"[{HAN}]", run) else {run[-1], *map("".join, pairwise(run))}
+    return " ".join(sorted(bigrams))
 
 
 @dataclass(frozen=True)
@@ -90,7 +90,7 @@ class TextSearch:
 
     def _filter(self, limit: str) -> Q:
         runs = RUN.findall(unicodedata.normalize("NFKC", self.typed).casefold())
-        words = [pair for run in runs for pair in _asked(run)]
+        words = [pair for run in runs for pair in _search_terms(run)]
         if not words:
             return Q(pk__in=[])
         table, key = self.model._meta.db_table, self.model._meta.pk.column  # noqa: SLF001 - Django documents it
@@ -109,7 +109,7 @@ class TextSearch:
         return Q(pk__in=RawSQL(sql, values))  # noqa: S611 - only letters and digits, quoted by the driver
 
 
-def _asked(run: str) -> list[str]:
+def _search_terms(run: str) -> list[str]:
     """Return the index terms to search for: the run's bigrams, or else the run followed by `*` for a prefix search."""
     pairs = ["".join(pair) for pair in pairwise(run)] if re.match(f"[{HAN}]", run) else []
     return pairs or [f"{run}*"]

@@ -35,10 +35,10 @@ class Likeness:
             for pair in _pairs(text):
                 self.having[pair].append(number)
 
-    def likest(self, text: str, most: int = 1) -> list[tuple[float, int]]:
+    def best_matches(self, text: str, most: int = 1) -> list[tuple[float, int]]:
         """Return the `most` best matches as (score, index). Ties keep the order of the list."""
         pairs = _pairs(text)
         shared = Counter(chain.from_iterable(self.having.get(pair, ()) for pair in pairs))
         length, lengths = len(pairs), self.lengths
-        found = [(-2 * count / (length + lengths[number]), number) for number, count in shared.items()]
-        return [(-like, number) for like, number in nsmallest(most, found)]
+        scored = [(-2 * count / (length + lengths[number]), number) for number, count in shared.items()]
+        return [(-like, number) for like, number in nsmallest(most, scored)]

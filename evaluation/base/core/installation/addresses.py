@@ -14,18 +14,18 @@ ASK_FOR_ADDRESS = 0x8915  # SIOCGIFADDR of Linux (Debian, Kylin, UOS)
 
 def own_addresses() -> list[str]:
     """Return this computer's IPv4 addresses without loopback, private ones first. Without a network there are none."""
-    found = {*by_name(), *by_interface()}
-    usable = [address for address in found if not ipaddress.ip_address(address).is_loopback]
+    addresses = {*by_name(), *by_interface()}
+    usable = [address for address in addresses if not ipaddress.ip_address(address).is_loopback]
     return sorted(usable, key=lambda a: (not ipaddress.ip_address(a).is_private, ipaddress.ip_address(a)))
 
 
 def by_name() -> Iterator[str]:
     """Yield the addresses that the host name resolves to. On Windows these are all of the computer's addresses."""
     try:
-        known = socket.getaddrinfo(socket.gethostname(), None, socket.AF_INET)
+        resolved = socket.getaddrinfo(socket.gethostname(), None, socket.AF_INET)
     except OSError:
         return
-    yield from (str(entry[4][0]) for entry in known)
+    yield from (str(entry[4][0]) for entry in resolved)
 
 
 def by_interface() -> Iterator[str]:

@@ -40,8 +40,8 @@ def _value_of(column: Any, table: Any, example: object) -> Callable[[Any], objec
     given = {"column": column.column, "bound_column": column, "table": table}
 
     def value(row: Any) -> object:
-        found = read(row.record) if anything or "value" in wanted else None
-        facts = {"value": found, "record": row.record, "bound_row": row, **given}
+        cell_value = read(row.record) if anything or "value" in wanted else None
+        facts = {"value": cell_value, "record": row.record, "bound_row": row, **given}
         return convert(**(facts if anything else {name: facts[name] for name in wanted}))
 
     return value
@@ -68,11 +68,11 @@ def reader(column: Any, example: object) -> Callable[[Any], object]:
 
     if not isinstance(example, Model) or not (labels := dict(getattr(path.get_field(example), "flatchoices", ()))):
         return read
-    words = {value: str(label) for value, label in labels.items()}  # in the active language
+    label_of = {value: str(label) for value, label in labels.items()}  # in the active language
 
     def read_choice(record: Any) -> object:
         value = read(record)
-        return words.get(value, value)
+        return label_of.get(value, value)
 
     return read_choice
 

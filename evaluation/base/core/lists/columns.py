@@ -53,9 +53,9 @@ class Offer:
 
         Columns are named by a hash of the heading, since positions can change.
         """
-        words = [str(word) for word in heading]
-        names = [f"c{crc32(word.encode()):x}_{words[:place].count(word)}" for place, word in enumerate(words)]
-        return cls(list_key, title, dict(zip(names, words, strict=True)), names)
+        texts = [str(word) for word in heading]
+        names = [f"c{crc32(word.encode()):x}_{texts[:place].count(word)}" for place, word in enumerate(texts)]
+        return cls(list_key, title, dict(zip(names, texts, strict=True)), names)
 
     def signed(self) -> str:
         return signing.dumps(asdict(self), salt=TEMPLATE, compress=True)
@@ -79,24 +79,24 @@ class Offer:
         return chosen if any(column.name for column in chosen) else self.usual_columns
 
 
-def _asks(request: HttpRequest, word: str) -> int | None:
+def _requesting_congress(request: HttpRequest, word: str) -> int | None:
     """Return the congress's ID if an organiser requests `?columns=<word>`; otherwise None."""
     by = getattr(request, "membership", None)
     return by.congress_id if by and by.role == CHOOSER and request.GET.get("columns") == word else None
 
 
 def columns_asked(request: HttpRequest, offer: Offer) -> list[FileColumn]:
-    congress_id = _asks(request, "chosen")
+    congress_id = _requesting_congress(request, "chosen")
     return offer.chosen_by(congress_id) if congress_id else offer.usual_columns
 
 
 def is_choosing(request: HttpRequest) -> bool:
-    return _asks(request, "choose") is not None
+    return _requesting_congress(request, "choose") is not None
 
 
 def choice_page(request: HttpRequest, offer: Offer) -> HttpResponse | None:
     """Return the page for choosing columns if the request asks for it; otherwise None."""
-    congress_id = _asks(request, "choose")
+    congress_id = _requesting_congress(request, "choose")
     if congress_id is None:
         return None
     query = request.GET.copy()

@@ -68,7 +68,7 @@ class Natural(Func):
         return self.as_sql(compiler, connection, template=template, **options)
 
 
-def teach_sqlite(*, connection: BaseDatabaseWrapper, **_signal: Any) -> None:
+def add_sqlite_function(*, connection: BaseDatabaseWrapper, **_signal: Any) -> None:
     """Register `natural_key` as a function on a new SQLite connection. This receives `connection_created`."""
     if connection.vendor == "sqlite":
         connection.connection.create_function(

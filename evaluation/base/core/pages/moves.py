@@ -39,9 +39,9 @@ class Move(Generic[M]):
 
 def possible(moves: Iterable[Move[M]], row: M, by: Membership) -> list[Move[M]]:
     """Return the moves that `by` may perform on the row now, in one query."""
-    known = list(moves)
-    may = allowed_among(by, [move.transition for move in known], row)
-    return [move for move in known if move.transition in may]
+    candidates = list(moves)
+    may = allowed_among(by, [move.transition for move in candidates], row)
+    return [move for move in candidates if move.transition in may]
 
 
 def recordable(moves: Iterable[Move[M]], row: M, by: Membership) -> list[Move[M]]:

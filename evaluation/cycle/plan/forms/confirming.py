@@ -16,7 +16,7 @@ from evaluation.cycle.plan.forms.drawing_up import DetailsForm
 from evaluation.cycle.plan.forms.writing import WithoutBasis
 from evaluation.cycle.plan.kinds import Kind
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.parameters import EDITED, OF_THE_ROAD, PARAMETERS, of_missing_stages, with_defaults
+from evaluation.cycle.plan.parameters import EDITED, PARAMETERS, WORKFLOW_RULES, of_missing_stages, with_defaults
 from evaluation.cycle.plan.parties import city_is_county
 from evaluation.cycle.plan.queries import rules_of, schedule_of
 from evaluation.cycle.plan.recognition import Fact, Finding, Sentence, basis_of
@@ -97,7 +97,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             if data is not None and f"{stage}__first" not in data:  # its row was not on the page
                 data = data.copy()
                 data[f"{stage}__first"], data[f"{stage}__last"] = map(str, span)
-        shown = {"stages", *applying(SHOWN + OF_THE_ROAD, plan.subjects), *self.found.rules}
+        shown = {"stages", *applying(SHOWN + WORKFLOW_RULES, plan.subjects), *self.found.rules}
         shown -= {*self.questions, *self.missing}
         keys = [key for key in EDITED if key in shown]
         items = [item.text for item in plan.content_items.all()]

@@ -27,8 +27,8 @@ from evaluation.cycle.plan.forms.parameter_fields import fields_for, value_from
 from evaluation.cycle.plan.forms.refilling import card_typed, refilled, shows_rule
 from evaluation.cycle.plan.kinds import SECTIONS
 from evaluation.cycle.plan.parameters import (
-    OF_THE_ROAD,
     PARAMETERS,
+    WORKFLOW_RULES,
     Rules,
     of_missing_stages,
     retained_in,
@@ -219,8 +219,8 @@ class RulesForm(VersionForm):
 
     def sections(self) -> list[tuple[object, list[Line]]]:
         """The rules that change the work, then what the scheme or the office says, section by section."""
-        road = [line for line in self._in_effect if line.name in OF_THE_ROAD]
-        stated = [line for line in self._in_effect if not line.is_silent and line.name not in OF_THE_ROAD]
+        road = [line for line in self._in_effect if line.name in WORKFLOW_RULES]
+        stated = [line for line in self._in_effect if not line.is_silent and line.name not in WORKFLOW_RULES]
         found: list[tuple[object, list[Line]]] = [(_("How the work is done"), road)]
         for section, title in SECTIONS.items():
             found.append((title, [line for line in stated if PARAMETERS[line.name].section == section]))
@@ -228,7 +228,7 @@ class RulesForm(VersionForm):
 
     def usual(self) -> list[Line]:
         """The rules on which the scheme is silent: they are as usual."""
-        return [line for line in self._in_effect if line.is_silent and line.name not in OF_THE_ROAD]
+        return [line for line in self._in_effect if line.is_silent and line.name not in WORKFLOW_RULES]
 
     @cached_property
     def dormant(self) -> list[Line]:

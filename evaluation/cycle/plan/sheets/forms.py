@@ -26,7 +26,7 @@ from documents.forms.limits import limit_other_fields
 from documents.forms.paging import MOST_CELLS, MOST_MEGABYTES
 from documents.forms.seen import decides_on
 from documents.rollback import atomic_with_files
-from evaluation.base.core.audit import in_one_go, told_together
+from evaluation.base.core.audit import batched_events, deferring_work
 from evaluation.base.core.recording import event_day_error, recording
 from evaluation.base.core.wording import join_words
 from evaluation.cycle.plan.actions.common import lock_assessments
@@ -211,11 +211,11 @@ class Sheet(forms.Form):
         return self.cleaned_data
 
     @atomic_with_files()
-    @in_one_go()
+    @deferring_work()
     def save(self, by: Membership, **_for_all: Any) -> int:
         """Save all filled rows or none, and return how many they were."""
         self._lock()
-        with told_together(*self.repeated_actions):
+        with batched_events(*self.repeated_actions):
             self.save_rows([row for row in self.filled_rows if row.is_valid()], by)
             if faulty := self.faulty_rows:
                 raise forms.ValidationError(_("Nothing was saved. Rows to check, marked below: %d") % len(faulty))

@@ -130,8 +130,8 @@ def close_list(*, assessment: Assessment, by: Membership, leave_open: bool = Fal
     StillOpen, unless `leave_open` says that they are followed on their own, as measures without sign-off always are.
     """
     account = account_of(assessment)
-    if account.in_the_way and closing_of(assessment) is None:
-        raise Undecided(name=assessment.subject.name, count=account.in_the_way)
+    if account.undecided_count and closing_of(assessment) is None:
+        raise Undecided(name=assessment.subject.name, count=account.undecided_count)
     still = sum(item.holds_up_list for item in account.items)
     if still and not leave_open:
         raise StillOpen(count=still)

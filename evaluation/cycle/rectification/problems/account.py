@@ -64,7 +64,7 @@ class Account:
         return [decision for decision in self.decisions if decision.outcome == Outcome.NOT_TAKEN_UP]
 
     @property
-    def in_the_way(self) -> int:
+    def undecided_count(self) -> int:
         """How many problems the office has to decide before the list can be closed."""
         proposed = [item for item in self.items if item.is_proposal and item.state not in DONE]
         return len(self.undecided) + len({*proposed, *self.to_word})

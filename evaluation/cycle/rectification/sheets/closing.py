@@ -26,7 +26,7 @@ def lists_to_close(by: Membership) -> QuerySet[Assessment]:
         return Assessment.objects.none()
     lists = CLOSE_LIST.open_to(by).filter(pk__in=asked)
     # the minutes can be corrected after a to-do was written
-    return lists.exclude(pk__in=[pk for pk, account in accounts_of(lists).items() if account.in_the_way])
+    return lists.exclude(pk__in=[pk for pk, account in accounts_of(lists).items() if account.undecided_count])
 
 
 class ClosingSheet(Sheet):

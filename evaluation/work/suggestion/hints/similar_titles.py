@@ -23,7 +23,7 @@ def subject_of(title: str) -> str:
 def alike(title: str, among: QuerySet[Suggestion], most: int = 3) -> list[Suggestion]:
     """Recent suggestions on the same subject, most similar first."""
     latest = list(among.defer("situation", "proposal").order_by("-pk")[:LOOKED_AT])
-    found = Likeness([subject_of(one.title) for one in latest]).likest(subject_of(title), most)
+    found = Likeness([subject_of(one.title) for one in latest]).best_matches(subject_of(title), most)
     return [latest[number] for like, number in found if like >= ALIKE]
 
 
@@ -54,7 +54,7 @@ def proposals(congress: Congress, waiting: Iterable[Suggestion]) -> Iterator[Pro
         if wished:
             yield Proposal(one, wished.pk, _("deputy's preference"))
             continue
-        found = titles.likest(subject_of(one.title))
+        found = titles.best_matches(subject_of(one.title))
         if found and found[0][0] >= ALIKE:
             title, department = earlier[found[0][1]]
             yield Proposal(one, department, _("based on “%(title)s”") % {"title": title})

@@ -22,8 +22,8 @@ def test_likeness(one: str, other: str, alike: bool) -> None:  # noqa: FBT001 - 
 def test_the_likest_of_many_is_found_as_by_comparing_each() -> None:
     texts = ["修复柳湾村路灯", "增加校车班次", "修复河湾村路灯", "修复河湾村路灯", "保护古树"]
     wanted = sorted(((likeness("修复河湾路灯", text), -number) for number, text in enumerate(texts)), reverse=True)
-    assert Likeness(texts).likest("修复河湾路灯", 3) == [(like, -number) for like, number in wanted[:3]]
-    assert Likeness(texts).likest("养老") == []
+    assert Likeness(texts).best_matches("修复河湾路灯", 3) == [(like, -number) for like, number in wanted[:3]]
+    assert Likeness(texts).best_matches("养老") == []
 
 
 @pytest.mark.parametrize(

@@ -59,11 +59,7 @@ def _foot(page: Drawing, poster: Poster) -> None:
     if is_local_address(poster.opinion_url):
         page.text(MIDDLE, 253, "手机要先连上本单位的无线网络，才能扫码打开", 6, bold=True, anchor="middle", colour=RED)
     page.line(EDGE, 257, PAGE[0] - EDGE, INK, 0.8)
-    words = (
-        reword(f"不用留姓名。{poster.until}前说的，都会送到代表手里。", poster.subjects)
-        if poster.until
-        else "不用留姓名，也不用留电话。"
-    )
+    words = f"不用留姓名。征求意见到{poster.until}为止。" if poster.until else "不用留姓名，也不用留电话。"
     if poster.over:
         words = "本次征求意见已经结束，左边的码不再接收意见。"
     page.text(MIDDLE, 269, words, 6, bold=poster.over, anchor="middle", colour=RED if poster.over else INK)

@@ -117,8 +117,8 @@ def _outcome(opinion: Opinion) -> dict[str, object]:
         chains[item.pk] = [*chains.pop(item.came_from_id, ()), item]
     return {
         "opinion": opinion,
-        "words": for_voters(opinion.text, opinion),
-        "items": [_section(chain, disputes, is_part=chain[0].pk in merged_into) for chain in chains.values()],
+        "words": _as_read_by(opinion, opinion.text),
+        "items": [_section(opinion, chain, disputes, is_part=chain[0].pk in merged_into) for chain in chains.values()],
         "declined": None if items else declined,
         "is_asked": any(_can_be_judged(item) for item in items if item.state != ItemState.CARRIED_OVER),
         "awaits_ruling": any(dispute.state == DisputeState.WAITING for dispute in disputes.values()),
@@ -144,14 +144,19 @@ def _can_be_judged(item: Item) -> bool:
     return not item.is_owed or item.steps.filter(action__in=DEEDS).exists()
 
 
-def _section(chain: list[Item], disputes: dict[int, Dispute], *, is_part: bool) -> dict[str, object]:
+def _as_read_by(opinion: Opinion, text: str) -> str:
+    """Return the text for whoever sent the opinion. Their own words stand on the page anyway, and need no mask."""
+    return text if text in opinion.own_words else for_voters(text, opinion)
+
+
+def _section(opinion: Opinion, chain: list[Item], disputes: dict[int, Dispute], *, is_part: bool) -> dict[str, object]:
     """Other people's words are masked. The office wrote its answer for this voter."""
     item, suggestion = chain[-1], next((each.taken_up_as for each in chain[::-1] if each.taken_up_as), None)
     further = [event | {"note": for_voters(str(event["note"]), item)} for event in public_history(suggestion)]
     return {
         "item": item,
         "is_part": is_part,
-        "problem": "" if item.is_proposal else for_voters(item.problem, item),
+        "problem": "" if item.is_proposal else _as_read_by(opinion, item.problem),
         "measure": for_voters(item.measure, item),
         "steps": [step for each in chain for step in history_of(each, outside=True)],
         "suggestion": suggestion,

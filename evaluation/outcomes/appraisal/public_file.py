@@ -6,7 +6,7 @@ It never includes leave, absence, points, bands, results or problems, which have
 from dataclasses import dataclass, field
 
 from evaluation.base.roster.models import Mandate
-from evaluation.outcomes.points.ledger.sources import counted
+from evaluation.outcomes.points.ledger.sources import counted_of
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.queries import facts_of
@@ -27,7 +27,7 @@ def public_years(mandate: Mandate) -> list[PublicYear]:
     """The latest year first."""
     found = {known.year: PublicYear(known.year, known.came) for known in mandate.duty_years.all()}
     records = Record.objects.filter(mandate=mandate, state=RecordState.VERIFIED, kind__in=(*SUGGESTED, Kind.HONOUR))
-    for fact in counted(mandate.deputy.congress, facts_of(records.order_by("day", "pk"))):
+    for fact in counted_of(mandate, mandate.deputy.congress, facts_of(records.order_by("day", "pk"))):
         year = found.setdefault(fact.day.year, PublicYear(fact.day.year))
         if fact.kind == Kind.HONOUR:
             year.honours.append(fact.title)

@@ -18,7 +18,7 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import SubjectKind
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import public_results
-from evaluation.outcomes.points.ledger.sources import counted
+from evaluation.outcomes.points.ledger.sources import counted_of, noting_ledgers
 from evaluation.outcomes.public.models import Article, Picture, Site
 from evaluation.outcomes.public.states import Part
 from evaluation.work.duty.kinds import Kind
@@ -62,11 +62,17 @@ def deputies_of(congress: Congress) -> QuerySet[Mandate]:
     )
 
 
+def deputies_for_deeds(congress: Congress) -> QuerySet[Mandate]:
+    """Return `deputies_of` for a page that counts one deputy's work."""
+    return noting_ledgers(deputies_of(congress), congress.pk)
+
+
 def deeds_of(mandate: Mandate, congress: Congress, year: int) -> dict[str, int]:
     """Count a deputy's work in a year by kind label, excluding leave, lateness, absence and breaches."""
     found: dict[str, int] = {}
     of_any_term: Any = Mandate.objects.filter(deputy=mandate.deputy_id).values("pk")  # a subquery
-    for fact in counted(congress, verified(congress, date(year, 1, 1), date(year, 12, 31), of_any_term)):
+    facts = verified(congress, date(year, 1, 1), date(year, 12, 31), of_any_term)
+    for fact in counted_of(mandate, congress, facts):
         if fact.kind not in NO_DEED:
             label = str(Kind(fact.kind).label)
             found[label] = found.get(label, 0) + fact.quantity

@@ -9,9 +9,9 @@ from dataclasses import replace
 from functools import cached_property
 from math import ceil
 
-from django.db.models import QuerySet
+from django.db.models import Exists, Q, QuerySet
 
-from evaluation.base.roster.models import Congress
+from evaluation.base.roster.models import Congress, Mandate
 from evaluation.outcomes.points.ledger.entries import Items
 from evaluation.outcomes.points.models import CarriedCount, SourceChoice
 from evaluation.outcomes.points.rules import Line
@@ -102,6 +102,17 @@ def judged(congress_id: int, facts: Iterable[Fact]) -> Iterator[tuple[Fact, SetA
 def counted(congress: Congress, facts: Iterable[Fact]) -> Iterator[Fact]:
     """Yield those of these facts that count."""
     return (fact for fact, set_aside in judged(congress.pk, facts) if not set_aside)
+
+
+def noting_ledgers(mandates: QuerySet[Mandate], congress_id: int) -> QuerySet[Mandate]:
+    """Note on each mandate whether the office has any answer about a ledger, which saves `counted_of` two queries."""
+    carried = CarriedCount.objects.filter(row__month__congress=congress_id)
+    return mandates.annotate(has_ledgers=Q(Exists(choices_in_force(congress_id))) | Q(Exists(carried)))
+
+
+def counted_of(mandate: Mandate, congress: Congress, facts: Iterable[Fact]) -> Iterable[Fact]:
+    """Return those of one deputy's facts that count. The mandate may come from `noting_ledgers`."""
+    return counted(congress, facts) if getattr(mandate, "has_ledgers", True) else facts
 
 
 def reasons_not_counted(congress_id: int, facts: Iterable[Fact]) -> dict[str, str]:

@@ -72,7 +72,7 @@ def deputies(request: HttpRequest, site: Site) -> HttpResponse:
 
 @public(Part.DEPUTIES)
 def deputy(request: HttpRequest, site: Site, number: int) -> HttpResponse:
-    mandate = get_object_or_404(queries.deputies_of(site.congress), pk=number)
+    mandate = get_object_or_404(queries.deputies_for_deeds(site.congress), pk=number)
     years = year_so_far(request)
     contact = contact_of(mandate, site.parts)
     facts = {
@@ -93,7 +93,7 @@ def term(request: HttpRequest, site: Site, number: int) -> HttpResponse:
     """The public version of the duty file, with the columns that the office chose."""
     if not any(map(site.shows, OF_TERM)):
         raise Http404
-    mandate = get_object_or_404(queries.deputies_of(site.congress).select_related("deputy__congress"), pk=number)
+    mandate = get_object_or_404(queries.deputies_for_deeds(site.congress).select_related("deputy__congress"), pk=number)
     return render(request, "public/term.html", {"site": site, "mandate": mandate, "years": public_years(mandate)})
 
 

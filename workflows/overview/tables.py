@@ -203,6 +203,7 @@ class SubordinatesTable(Table):
     """The progress of the lower congresses. A congress without a plan has empty cells."""
 
     list_key = "overview.subordinates"
+    looks = "cards sums"
     title = _("Lower-level congresses")
     congress = Column(_("Congress"), accessor="name", order_by="name")
     plan = Column(

@@ -154,7 +154,7 @@ webkit: setup  # casts a ballot in WebKitGTK; wants webkit2gtk-driver, xvfb and 
 	xvfb-run --auto-servernum $(PY) -m pytest tests/webkit_ballot.py
 
 screenshots: setup  # pictures of the documentation, into docs/pictures/
-	E2E_SHARPNESS=2 $(PY) -m pytest -q -p no:randomly tests/e2e/screenshots.py
+	$(PY) -m pytest -q -p no:randomly tests/e2e/screenshots.py
 
 faults: setup  # servers of a city fail while people vote and work; wants PostgreSQL, Redis, RabbitMQ and PgBouncer, and root for one
 	$(PY) -m pytest -m faults

@@ -18,4 +18,4 @@ add_menu_entry(MenuArea(_("To do"), order=10), "my_todos", _("To do"), EVERYBODY
 add_menu_entry(EVALUATION, "year", pgettext_lazy("menu", "Year"), LEADERS, order=10, stage=A_YEAR)
 add_menu_entry(BESIDE_NAME, "list_notices", _("Notifications"), EVERYBODY, order=20)
 link_guide("draw-up-a-plan", paths=["year"])
-add_guide(Chapter.DOCUMENTS, "save-a-backup", order=40)
+add_guide(Chapter.START, "save-a-backup", order=30)

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.functional import Promise
 from django.utils.safestring import SafeString, mark_safe
 from markdown import markdown
+from markdown.extensions.toc import TocExtension, slugify_unicode
 
 from config.places import guides_folder
 from documents.speaking import plain_language
@@ -49,12 +50,16 @@ def _read(file_name: str) -> Guide | None:
     if not file.is_file():
         return None
     head, _newline, body = file.read_text(encoding="utf-8").partition("\n")
-    written = markdown(_LINK.sub(_inside, _PICTURE.sub("", body)), extensions=["tables", "fenced_code"])
+    heading_ids = TocExtension(slugify=slugify_unicode)
+    written = markdown(_LINK.sub(_inside, _PICTURE.sub("", body)), extensions=["tables", "fenced_code", heading_ids])
     return Guide(file_name.partition(".")[0], head.lstrip("# "), mark_safe(written))  # noqa: S308 - our own documentation
 
 
 def _inside(link: re.Match[str]) -> str:
-    """A link to another guide leads to its page; what is written for operators is only named."""
-    words, target = link.groups()
-    name = target.split("#")[0].split(".")[0]
-    return f"[{words}]({reverse('guide', args=[name])})" if (FOLDER / f"{name}.md").is_file() and name else words
+    """Point a link to another guide at that guide's page and section. Any other link becomes plain text."""
+    label, target = link.groups()
+    file_name, hash_sign, section = target.partition("#")
+    name = file_name.partition(".")[0]
+    if not (FOLDER / f"{name}.md").is_file():
+        return label
+    return f"[{label}]({reverse('guide', args=[name])}{hash_sign}{section})"

@@ -13,6 +13,7 @@ from django.urls import NoReverseMatch, Resolver404, get_resolver, resolve, reve
 from documents.conversion.libreoffice import LibreOfficeMissing, to_pdf
 from documents.tables import MEDIA_TYPE
 from evaluation.base.core.models import Job
+from evaluation.base.core.pages.site_map import guide_entries
 from evaluation.base.roster.models import Membership
 from tests.architecture.reading import Page, everything_in_the_database, faulty_controls
 from tests.year import Year
@@ -161,7 +162,7 @@ def test_every_guide(language):
     """A walk reads two of them, whichever it meets first."""
     client = Client(headers={"accept-language": language})
     paths = [path for path in Page("/help/", client.get("/help/").text).links() if _name(path) == "guide"]
-    assert len(paths) > 30
+    assert len(paths) == len(guide_entries)
     texts = {path: client.get(path).text for path in paths}
     faults = {path: list(_faults(Page(path, text), text, 0, lambda _words: False)) for path, text in texts.items()}
     assert {path: found for path, found in faults.items() if found} == {}

@@ -16,6 +16,9 @@ pytestmark = pytest.mark.pages
 DOCS = ROOT / "docs"
 PAGES = [*ROOT.glob("*.md"), *sorted(DOCS.rglob("*.md"))]
 GUIDES = [*(DOCS / "tutorial").glob("*.md"), *(DOCS / "how-to").glob("*.md")]
+HOW_TOS = [page for page in sorted((DOCS / "how-to").glob("*.md")) if ".zh-CN" not in page.name]
+MANUAL = [*GUIDES, *(DOCS / "operate").glob("*.md"), *(DOCS / "reference").glob("*.md")]
+LEAD_IN = re.compile(r"^(?:- |\d+\. )?\*\*.+?\*\*", re.DOTALL | re.MULTILINE)
 FENCED = re.compile(r"^ *```.*?^ *```", re.DOTALL | re.MULTILINE)
 CODE = re.compile(r"```\w*\n(.*?)```|`([^`\n]+)`", re.DOTALL)
 LINK = re.compile(r"!?\[[^\]]*\]\(([^)\s]+)\)")
@@ -137,16 +140,50 @@ def test_settings_exist(page: Path) -> None:
 
 
 @cache
-def words_of_the_pages(language: str) -> frozenset[str]:
+def translations() -> frozenset[tuple[str, str]]:
+    """Return each text of the product's pages in English and Chinese."""
     entries = [entry for path in ROOT.glob("*/**/locale/zh_Hans/LC_MESSAGES/django.po") for entry in polib.pofile(path)]
-    return frozenset(entry.msgstr if language == "zh" else entry.msgid for entry in entries)
+    return frozenset((entry.msgid, entry.msgstr) for entry in entries)
 
 
-@pytest.mark.parametrize("page", GUIDES, ids=name_of)
+def labels_in(page: Path) -> set[str]:
+    """Return the page's bold texts. Outside the guides, bold text that opens a line is emphasis and is left out."""
+    text = text_of(page) if page in GUIDES else LEAD_IN.sub("", text_of(page))
+    bold = re.findall(r"\*\*(.+?)\*\*", text, re.DOTALL)
+    return {label for path in bold for label in re.sub(r"\s+", " ", path).split(" → ")}
+
+
+def in_chinese(page: Path) -> Path:
+    return page.with_suffix(".zh-CN.md")
+
+
+@pytest.mark.parametrize("page", MANUAL, ids=name_of)
 def test_bold_words_stand_on_a_button_or_link(page: Path) -> None:
-    known = words_of_the_pages("zh" if page.name.endswith(".zh-CN.md") else "en")
-    bold = re.findall(r"\*\*(.+?)\*\*", text_of(page), re.DOTALL)
-    assert {re.sub(r"\s+", " ", words) for words in bold} - known == set()
+    is_chinese = page.name.endswith(".zh-CN.md")
+    known = {chinese if is_chinese else english for english, chinese in translations()}
+    assert labels_in(page) - known == set()
+
+
+@pytest.mark.parametrize("page", HOW_TOS, ids=name_of)
+def test_a_guide_names_the_same_buttons_in_both_languages(page: Path) -> None:
+    english, chinese = labels_in(page), labels_in(in_chinese(page))
+    pairs = {pair for pair in translations() if pair[0] in english and pair[1] in chinese}
+    assert (english - {pair[0] for pair in pairs}, chinese - {pair[1] for pair in pairs}) == (set(), set())
+
+
+def outline_of(page: Path) -> list[str]:
+    """Return the marks that open the page's headings, steps, list items, table rows and pictures."""
+    return re.findall(r"^(#+|\d+\.|[-|!])", text_of(page), re.MULTILINE)
+
+
+@pytest.mark.parametrize("page", HOW_TOS, ids=name_of)
+def test_a_guide_has_the_same_sections_and_steps_in_both_languages(page: Path) -> None:
+    assert outline_of(page) == outline_of(in_chinese(page))
+
+
+def test_every_picture_is_shown_on_a_page() -> None:
+    shown = {(page.parent / link).resolve() for page in PAGES for link in LINK.findall(text_of(page))}
+    assert set((DOCS / "pictures").iterdir()) - shown == set()
 
 
 @pytest.mark.parametrize("name", ["releases.md", "releases.zh-CN.md"])

@@ -19,7 +19,6 @@ from tests.once import once
 DESK: dict[str, Any] = {"viewport": {"width": 1280, "height": 900}}
 PHONE: dict[str, Any] = {
     "viewport": {"width": 360, "height": 740},
-    "device_scale_factor": int(os.environ.get("E2E_SHARPNESS", "1")),  # what is drawn sharper takes longer
     "is_mobile": True,
     "has_touch": True,
 }

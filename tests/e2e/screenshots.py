@@ -1,4 +1,4 @@
-"""`make screenshots`: the pictures of the documentation, from a rehearsed year, for desk and phone, in both languages.
+"""`make screenshots`: the pictures of the documentation, from a rehearsed year, in both languages.
 
 Run by name, not collected with the tests. Every page passes the checks of the end-to-end tests on its way.
 """
@@ -8,6 +8,8 @@ import subprocess
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from io import BytesIO
+from itertools import groupby
+from operator import attrgetter
 from pathlib import Path
 from typing import Any
 
@@ -24,17 +26,21 @@ from documents.facts import KINDS, Letter
 from documents.papers import render
 from documents.samples import sample
 from documents.statements.mandates import Departure
+from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.style.house_style import usual_masthead
 from evaluation.cycle.meeting.actions.run_sheet import start_clock, stop_clock
 from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.result.actions import announce_results
+from evaluation.outcomes.figures.returns.contents import LevelFigures
+from tests.demonstration import made_up_town
 from tests.e2e.browser import Visitor
-from tests.e2e.conftest import Opens
-from tests.e2e.givens import REPORT
+from tests.e2e.conftest import DESK, Opens
 from tests.evaluation.cycle.meeting.hall import Hall
+from tests.evaluation.cycle.single.typed import hold
+from tests.evaluation.outcomes.figures.county.office import County
 from tests.factories import make_plan
-from tests.people import People
+from tests.people import People, sign_in
 from tests.voting.hall import PIN, make_poll
 from tests.voting.hall import Hall as Vote
 from tests.year import Year
@@ -43,83 +49,79 @@ from voting.actions.end_casting import end_casting
 
 FOLDER = Path(os.environ.get("GALLERY", Path(__file__).parents[2] / "docs" / "pictures"))
 COLOURS = 48  # calm pages need few; a picture stays under 60 KB
-TALLEST = {"desk": 1600, "phone": 1600}
+TALLEST = 1600
+LANGUAGES = ("zh-hans", "en")
 
 
 @dataclass(frozen=True)
 class Shot:
-    """One picture: where the year stands, who looks at what, on which screens."""
+    """One picture of a page of the plan, as the organiser sees it when the step `until` is next."""
 
     name: str
     until: str
-    role: str
-    path: Callable[[Year], str]
-    screens: tuple[str, ...] = ("desk", "phone")
-    typed: str = ""  # into the first field, before the picture is taken
+    url_name: str
 
 
-def _one(year: Year) -> str:
-    first = year.world.plan.assessments.order_by("pk").first()
-    assert first is not None
-    return first.code
-
-
-def _other(year: Year) -> str:
-    """Not the leader's own."""
-    return year.world.plan.assessments.order_by("pk")[1].code
-
-
-def _meeting(year: Year) -> str:
-    first = year.world.plan.meetings.order_by("pk").first()
-    assert first is not None
-    return first.code
-
-
-def _page(name: str, *arguments: Callable[[Year], str]) -> Callable[[Year], str]:
-    return lambda year: reverse(name, args=[argument(year) for argument in arguments])
-
-
-def _of_plan(name: str) -> Callable[[Year], str]:
-    return lambda year: reverse(name, args=[year.world.plan.code])
-
-
-SHOTS = (
-    Shot("my-todos", "report.review", "group_leader", _page("my_todos")),
-    Shot("year", "rectification.carry_out", "organiser", _of_plan("year_of")),
-    Shot("year-in-pictures", "rectification.carry_out", "organiser", _of_plan("year_charts"), ("desk",)),
-    Shot("results", "rectification.carry_out", "organiser", _page("results", _meeting), ("desk",)),
-    Shot("result", "rectification.carry_out", "deputy", _page("result", _one), ("phone",)),
-    Shot("components", "report.review", "organiser", _page("components"), ("desk",)),
-    Shot("reports", "report.review", "group_leader", _page("list_reports")),
-    Shot("write-report", "report.draft", "deputy", _page("write_report", _one), typed=REPORT),
-    Shot("review-report", "report.review", "group_leader", _page("review_report", _other), ("desk",)),
-    Shot("deputies", "report.review", "organiser", _page("deputies")),
-    Shot("opinions", "cycle.ready", "organiser", _page("list_opinions")),
-    Shot("rectification", "rectification.carry_out", "deputy", _page("list_items")),
-    Shot("papers", "", "organiser", _of_plan("list_papers"), ("desk",)),
-    Shot("archive", "", "organiser", _of_plan("archive"), ("desk",)),
+SHOTS = (  # in the order of the year, which is rehearsed only once
+    Shot("reports", "report.draft", "report_sheet"),
+    Shot("opinions", "cycle.opinions", "opinion_sheet"),
+    Shot("feedback", "outcome.feed_back", "telling_sheet"),
+    Shot("year", "rectification.carry_out", "year_of"),
+    Shot("papers", "", "list_papers"),
+    Shot("archive", "", "archive"),
+    Shot("copy-plan", "", "copy_plan"),
 )
 
 
-@pytest.mark.parametrize("until", sorted({shot.until for shot in SHOTS}))
-def test_pictures(until: str, rehearsed: Callable[[str], Year], desk: Opens, phone: Opens) -> None:
-    year = rehearsed(until)
-    screens = {"desk": desk, "phone": phone}
-    for shot in (shot for shot in SHOTS if shot.until == until):
-        for screen in shot.screens:
-            for language in ("zh-hans", "en"):
-                visitor = screens[screen](year.people[shot.role], language=language).opens(shot.path(year))
-                if shot.typed:
-                    visitor.page.locator("textarea").first.fill(shot.typed)
-                    expect(visitor.page.locator(".counter strong")).not_to_have_text("0")
-                _keep(visitor, f"{shot.name}-{screen}-{language[:2]}.png", TALLEST[screen])
+def _take(desk: Opens, who: Membership | None, path: str, name: str) -> None:
+    """Save a picture of the page at `path` in each language."""
+    for language in LANGUAGES:
+        visitor = desk(who, language=language).opens(path)
+        # In a window as tall as the page, the bar with the save button covers no row.
+        height = visitor.page.evaluate("document.documentElement.scrollHeight")
+        visitor.page.set_viewport_size({**DESK["viewport"], "height": height})
+        _keep(visitor, f"{name}-desk-{language[:2]}.png")
+        visitor.page.set_viewport_size(DESK["viewport"])
+
+
+def test_pictures_of_the_year(rehearsed: Callable[[str], Year], desk: Opens) -> None:
+    for until, shots in groupby(SHOTS, key=attrgetter("until")):
+        world = rehearsed(until).world
+        for shot in shots:
+            _take(desk, world.organiser, reverse(shot.url_name, args=[world.plan.code]), shot.name)
+    _take(desk, world.organiser, reverse("deputies"), "deputies")
+
+
+def test_pictures_of_an_empty_site(transactional_db: None, desk: Opens) -> None:
+    _take(desk, None, reverse("set_up"), "set-up")
+
+
+def test_picture_of_the_demonstration(
+    settings: LazySettings, tmp_path: Path, transactional_db: None, desk: Opens
+) -> None:
+    """Only the English tutorial uses the demonstration."""
+    made_up_town(settings, tmp_path)
+    _keep(desk(language="en").opens("/"), "demonstration-desk-en.png")
+
+
+def test_pictures_of_a_single_meeting(people: People, transactional_db: None, desk: Opens) -> None:
+    _take(desk, people.insider, reverse("hold_meeting"), "hold")
+    meeting = hold(sign_in(people.insider))
+    _take(desk, people.insider, reverse("record_tally", args=[meeting.code]), "tally")
+
+
+def test_pictures_of_a_countys_sum(people: People, transactional_db: None, desk: Opens) -> None:
+    county = County(people)
+    county.gets(people.town, LevelFigures("district", 4, 2), LevelFigures("town", 40, 8), names=(0, 3))
+    county.gets(people.neighbour, LevelFigures("district", 4, 1), LevelFigures("town", 30, 5), names=(4,))
+    _take(desk, people.superior, reverse("subordinates"), "sum")
 
 
 BALLOTS = ("00", "00", "00", "00", "01", "01", "02", "10", "11", "1-")
 VOTERS = 12
 
 
-@pytest.mark.parametrize("language", ["zh-hans", "en"])
+@pytest.mark.parametrize("language", LANGUAGES)
 def test_pictures_of_the_hall(
     language: str,
     settings: LazySettings,
@@ -127,9 +129,8 @@ def test_pictures_of_the_hall(
     people: People,
     live_server: LiveServer,
     desk: Opens,
-    phone: Opens,
 ) -> None:
-    """The clerk's run sheet, the wall and a voter's telephone, from the first speech to the result."""
+    """The clerk's run sheet during the first speech, and the hall screen with the result."""
     settings.DATA_DIR = tmp_path
     _cached_polls.clear()
     here = Hall.make(people, "county", VOTERS)
@@ -140,25 +141,19 @@ def test_pictures_of_the_hall(
     short = language[:2]
     wall = desk(language=language).opens(f"/wall/{here.meeting.code}/")
     clerk = desk(people.insider, language=language).opens(f"/meetings/{here.meeting.code}/run/")
-    _keep(clerk, f"run-sheet-desk-{short}.png", TALLEST["desk"])
+    _keep(clerk, f"run-sheet-desk-{short}.png")
     clerk.page.close()
-    _keep(wall, f"wall-speech-desk-{short}.png", TALLEST["desk"])
     stop_clock(agenda_item=here.place(), by=here.by)
     here.speak_on().hand_out().do("slips")
     open_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)
-    here.cast(*BALLOTS[:7])
-    voter = phone(language=language).opens(f"/v/{here.poll.code}/?lang={language}#{here.slips[-1]}")
-    _keep(voter, f"ballot-phone-{short}.png", TALLEST["phone"])
-    expect(wall.page.locator("#scene")).to_contain_text("7")
-    _keep(wall, f"wall-vote-desk-{short}.png", TALLEST["desk"])
-    here.cast(*BALLOTS[7:], after=7).count().certify()
+    here.cast(*BALLOTS).count().certify()
     announce_results(meeting=here.meeting, by=here.by)
     expect(wall.page.locator("#scene tbody tr")).to_have_count(2)
-    _keep(wall, f"wall-result-desk-{short}.png", TALLEST["desk"])
+    _keep(wall, f"wall-result-desk-{short}.png")
     _cached_polls.clear()
 
 
-@pytest.mark.parametrize("language", ["zh-hans", "en"])
+@pytest.mark.parametrize("language", LANGUAGES)
 def test_pictures_of_a_teller(
     language: str, settings: LazySettings, tmp_path: Path, people: People, transactional_db: None, desk: Opens
 ) -> None:
@@ -178,7 +173,7 @@ def test_pictures_of_a_teller(
     teller.page.wait_for_load_state("load")
     for key in "12":
         teller.page.keyboard.press(key)
-    _keep(teller.looks(), f"tellers-desk-{language[:2]}.png", TALLEST["desk"])
+    _keep(teller.looks(), f"tellers-desk-{language[:2]}.png")
     _cached_polls.clear()
 
 
@@ -210,11 +205,10 @@ def test_pictures_of_papers(name: str, kind: str, scheme: str, facts: dict[str, 
         page.quantize(COLOURS, dither=Image.Dither.NONE).save(FOLDER / f"paper-{name}.png", optimize=True)
 
 
-def _keep(visitor: Visitor, name: str, tallest: int) -> None:
+def _keep(visitor: Visitor, name: str) -> None:
     FOLDER.mkdir(exist_ok=True)
     picture: Image.Image = Image.open(BytesIO(visitor.page.screenshot(full_page=True)))
-    scale = picture.width // (visitor.page.viewport_size or {"width": picture.width})["width"]
-    picture = picture.crop((0, 0, picture.width, min(picture.height, tallest * scale)))
+    picture = picture.crop((0, 0, picture.width, min(picture.height, TALLEST)))
     few = picture.convert("RGB").quantize(COLOURS, dither=Image.Dither.NONE)
     few.save(FOLDER / name, optimize=True)
     few.close()

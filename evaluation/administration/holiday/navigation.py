@@ -1,3 +1,3 @@
-from evaluation.base.core.pages.site_map import Chapter, add_guide
+from evaluation.base.core.pages.site_map import link_guide
 
-add_guide(Chapter.START, "enter-holidays", order=90, paths=["holidays"])
+link_guide("set-up-the-office", paths=["holidays"])

@@ -6,5 +6,5 @@ from evaluation.base.roster.states import Role
 READERS = frozenset({Role.ORGANISER, Role.GROUP_LEADER, Role.DEPUTY, Role.DEPARTMENT, Role.KEEPER})
 
 add_menu_entry(BESIDE_NAME, "list_recordings", _("Recorded entries"), READERS, order=15)
-add_guide(Chapter.EVALUATION, "record-for-somebody", order=25, paths=["recorded"])
-add_guide(Chapter.START, "take-back-a-mistake", order=90, paths=["take-back"])
+add_guide(Chapter.DOCUMENTS, "record-for-somebody", order=20, paths=["recorded"])
+add_guide(Chapter.DOCUMENTS, "take-back-a-mistake", order=25, paths=["take-back"])

@@ -1,4 +1,3 @@
 from evaluation.base.core.pages.site_map import Chapter, add_guide
 
 add_guide(Chapter.EVALUATION, "prepare-a-meeting", order=40, paths=["hold", "meetings"])
-add_guide(Chapter.EVALUATION, "choose-a-ballot", order=45)

@@ -25,4 +25,4 @@ add_menu_entry(
     optional=OPTIONAL,
     papers=("duty_file", "appraisal_sheet", "appraisal_bulletin"),
 )
-add_guide(Chapter.ALL_YEAR, "appraise-the-year", order=21, paths=["appraisals", "duty-file", "outstanding"])
+add_guide(Chapter.ALL_YEAR, "appraise-the-year", order=65, paths=["appraisals", "duty-file", "outstanding"])

@@ -30,7 +30,6 @@ add_menu_entry(
     optional=OPTIONAL,
     papers=("annual_figures",),
 )
-add_guide(Chapter.ALL_YEAR, "read-the-statistics", order=65, paths=["figures"])
 _RETURNS = ("subordinates", "annual-return", "returns")
 add_menu_entry(
     EVALUATION,
@@ -45,4 +44,4 @@ add_guide(Chapter.EVALUATION, "sum-up-the-towns", order=75, paths=_RETURNS)
 add_menu_entry(
     EVALUATION, "term_table", _("The whole term"), {Role.ORGANISER, Role.PRESIDIUM}, order=90, papers=("term_sheet",)
 )
-add_guide(Chapter.EVALUATION, "see-the-whole-term", order=72, paths=["term-table"])
+add_guide(Chapter.ALL_YEAR, "see-the-whole-term", order=70, paths=["term-table", "figures"])

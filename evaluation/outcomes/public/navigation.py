@@ -27,6 +27,5 @@ add_menu_entry(
 )
 add_menu_entry(DEPUTIES, "contact_cards", _("Contact cards"), {Role.ORGANISER}, order=50, optional=OPTIONAL)
 add_menu_entry(BESIDE_NAME, "my_public_page", _("My public page"), {Role.DEPUTY}, order=50, optional=OPTIONAL)
-add_guide(Chapter.ALL_YEAR, "publish-pages", order=60, paths=["public-site", "my-public-page"])
-add_guide(Chapter.ALL_YEAR, "print-contact-cards", order=61, paths=["contact-cards"])
+add_guide(Chapter.ALL_YEAR, "publish-pages", order=60, paths=["public-site", "my-public-page", "contact-cards"])
 add_guide(Chapter.ALL_YEAR, "read-public-pages", order=62, paths=["open"])

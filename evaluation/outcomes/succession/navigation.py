@@ -68,5 +68,4 @@ add_menu_entry(
 add_menu_entry(DEPUTIES, "by_elections", _("By-elections"), {Role.ORGANISER}, order=70, optional=OPTIONAL)
 add_menu_entry(DEPUTIES, "term_change", _("Change of term"), {Role.ORGANISER}, order=80)
 add_search(_("By-elections"), "by_elections", search, hit, order=15)
-add_guide(Chapter.ALL_YEAR, "record-a-resignation", order=70, paths=["exits"])
-add_guide(Chapter.ALL_YEAR, "change-the-term", order=75, paths=["term-change", "by-elections", "terms"])
+add_guide(Chapter.ALL_YEAR, "change-the-term", order=75, paths=["exits", "term-change", "by-elections", "terms"])

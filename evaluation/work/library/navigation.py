@@ -5,12 +5,11 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.base.core.free_text.search import TextSearch
 from evaluation.base.core.pages.site_map import (
     DUTIES,
-    Chapter,
     Hit,
     OptionalArea,
-    add_guide,
     add_menu_entry,
     add_search,
+    link_guide,
 )
 from evaluation.base.roster.accounts.audiences import EVERYBODY
 from evaluation.base.roster.models import Membership
@@ -35,4 +34,4 @@ OPTIONAL = OptionalArea(
 )
 add_menu_entry(DUTIES, "library", _("Library"), EVERYBODY, order=90, optional=OPTIONAL)
 add_search(_("Library"), "library", search, hit, order=70, texts=texts)
-add_guide(Chapter.ALL_YEAR, "use-the-library", order=55, paths=["library"])
+link_guide("keep-duty-records", paths=["library"])

@@ -57,5 +57,4 @@ add_menu_entry(
     ),
 )
 add_search(_("Suggestions"), "suggestions", search, hit, order=20, texts=texts)
-add_guide(Chapter.ALL_YEAR, "write-a-good-suggestion", order=30)
 add_guide(Chapter.ALL_YEAR, "handle-suggestions", order=40, paths=["suggestions", "departments"])

@@ -1,5 +1,6 @@
 """Help stands where people are: each page leads to the guide about it."""
 
+import re
 from collections.abc import Callable
 from http import HTTPStatus
 
@@ -26,6 +27,15 @@ def test_every_guide_stands_once_in_the_index_and_has_no_link_that_leads_nowhere
     listed = [guide for _label, group in grouped_guides() for guide in group]
     assert sorted(guide.name for guide in listed) == sorted(file.name.split(".")[0] for file in FOLDER.glob("*.zh-*"))
     assert not [guide.name for guide in listed if ".md" in guide.text]
+
+
+@pytest.mark.parametrize("language", ["zh-hans", "en"])
+def test_a_link_to_a_section_of_another_guide_finds_its_heading(language: str) -> None:
+    with override(language):
+        texts = {guide.name: guide.text for _label, group in grouped_guides() for guide in group}
+    links = re.findall(r'href="/help/([\w-]+)/#([^"]+)"', "".join(texts.values()))
+    assert links
+    assert [(name, section) for name, section in links if f'id="{section}"' not in texts[name]] == []
 
 
 def test_the_foot_of_a_list_leads_to_its_guide(people: People, signed_in: Callable[[Membership], Client]) -> None:

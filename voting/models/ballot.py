@@ -1,7 +1,7 @@
-"""The box. Envelopes while it is sealed; ballots and remarks once it has been opened.
+"""The ballot box. It holds envelopes while it is sealed, and ballots and remarks once it has been opened.
 
-These tables contain no person, serial number, time, address or credential. The key of a row is random or chosen by
-the voter's device. Few modules may import this one (see pyproject.toml).
+These tables contain no person, serial number, time, address or credential. The key of a row is random or chosen by the
+voter's device. Few modules may import this one (see pyproject.toml).
 """
 
 import uuid
@@ -18,7 +18,7 @@ class Envelope(models.Model):
     """One voter's sealed ballot. All envelopes of a poll have the same length; closing deletes them."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    # no constraint in the database: it would lock the row of the poll for every ballot
+    # There is no foreign key constraint, because it would lock the poll's row for every ballot.
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="+", db_constraint=False)
     sealed = models.BinaryField()
 
@@ -27,9 +27,9 @@ class Envelope(models.Model):
 
 
 class Ballot(models.Model):
-    """One grade for one question. The ballots of one voter to different questions have no identifier in common.
+    """One grade for one question. One voter's ballots for different questions have no identifier in common.
 
-    `grade`: index in the scale, ABSTAIN or INVALID. Rows are written in the order of the key.
+    `grade` is an index into the scale, or ABSTAIN or INVALID. Rows are written in the order of their keys.
     """
 
     pk = models.CompositePrimaryKey("question_id", "tracker")
@@ -47,7 +47,7 @@ class Ballot(models.Model):
 
 
 class Remark(models.Model):
-    """A remark about one question. Its key is random, not the tracker, so that it does not lead to a grade."""
+    """A voter's comment on one question. Its key is random, not the tracker, so it cannot be linked to a grade."""
 
     key = models.CharField(max_length=32, primary_key=True)
     question = models.ForeignKey(Question, on_delete=models.CASCADE, related_name="+", db_index=False)
@@ -58,9 +58,9 @@ class Remark(models.Model):
 
 
 class SignedBook(StoredText):
-    """The text of the signed ballot book, in place of its ballots.
+    """The text of the signed ballot book, which is stored in place of the poll's ballots.
 
-    A later version of the program may write the same book differently.
+    The text itself is kept because a later release might format the same ballots differently.
     """
 
     poll = models.OneToOneField(Poll, on_delete=models.CASCADE, primary_key=True, related_name="+")

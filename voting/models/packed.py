@@ -1,4 +1,4 @@
-"""Long texts that are written once and seldom read: the database holds them compressed, and later a file."""
+"""Storage for long texts that are written once and seldom read: compressed in the database, and later in a file."""
 
 import zlib
 from typing import Any
@@ -8,7 +8,10 @@ from django.db import models
 
 
 class PackedText(models.TextField):  # type: ignore[type-arg]  # generic in the stubs only
-    """SQLite compresses no text by itself, PostgreSQL only a long one. The database cannot search it."""
+    """A text field that is stored compressed, and so cannot be searched in the database.
+
+    SQLite compresses no text by itself, and PostgreSQL compresses only long texts.
+    """
 
     def get_internal_type(self) -> str:
         return "BinaryField"
@@ -22,7 +25,7 @@ class PackedText(models.TextField):  # type: ignore[type-arg]  # generic in the 
 
 
 class StoredText(models.Model):
-    """A row with such a text. Write `text_in_row`; read `text`."""
+    """The base for rows whose text can be moved to a file. Write to `text_in_row`, and read from `text`."""
 
     text_in_row = PackedText()
     text_in_file = models.FileField(upload_to="texts/%Y", blank=True)

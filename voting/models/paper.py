@@ -1,4 +1,4 @@
-"""Entries of paper ballots, and the figures of each channel."""
+"""Models for paper ballots as tellers type them in, and for the totals of each channel (phone or paper)."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -10,10 +10,10 @@ FIRST, SECOND, RESOLVED = 1, 2, 3
 
 
 class PaperEntry(models.Model):
-    """One paper ballot as one teller typed it, sealed with the paper key. Closing deletes it.
+    """One paper ballot as one teller typed it, encrypted with the paper key. Closing the poll deletes it.
 
-    `number`: position in the batch from 1, or 0 for the totals. The batch was mixed in the box, so the position says
-    nothing about the voter. `turn`: first entry, second entry, or resolution of a difference.
+    `number` is the position in the batch, from 1, or 0 for the totals. The ballots were mixed in the box, so the
+    position says nothing about the voter. `turn` is the first entry, the second, or the resolution of a difference.
     """
 
     pk = models.CompositePrimaryKey("poll_id", "number", "turn")
@@ -25,7 +25,7 @@ class PaperEntry(models.Model):
 
     class Meta:
         constraints = [
-            # two entries by two people
+            # The entries of one ballot must come from different people.
             models.UniqueConstraint(fields=["poll", "number", "officer"], name="voting_paper_two_people"),
             models.CheckConstraint(condition=models.Q(turn__in=(FIRST, SECOND, RESOLVED)), name="voting_paper_turn"),
         ]
@@ -35,7 +35,7 @@ class PaperEntry(models.Model):
 
 
 class ChannelCount(models.Model):
-    """发出, 收回, 有效, 废 of one channel, written at closing."""
+    """The numbers of issued, returned, valid and invalid ballots in one channel, written when the poll closes."""
 
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="channels")
     channel = models.CharField(_("channel"), max_length=10, choices=Channel.choices)

@@ -15,7 +15,7 @@ from voting.states import SIGNED, Role, State
 
 
 def new_code() -> str:
-    """Identifies the poll in addresses and file names."""
+    """Return a random code that identifies a poll in URLs and file names."""
     return new_tracker()
 
 
@@ -30,36 +30,36 @@ class Poll(models.Model):
         "self", verbose_name=_("voided round"), null=True, blank=True, on_delete=models.PROTECT, related_name="next"
     )
     frozen_sha256 = models.CharField(max_length=64, blank=True)
-    # numbers of the subjects that are no longer rated, and that phones pass over
+    # The numbers of the subjects that are no longer rated. Phones skip them.
     skipped = models.CharField(max_length=300, blank=True, default="", db_default="")
     signatures = models.JSONField(default=dict, blank=True)  # voting.box.signatures
-    # of the trial box or the real one; empty while no ballots are taken
+    # The public key of the trial box or the real box. It is empty while no ballots are accepted.
     public_key = models.CharField(max_length=64, blank=True)
-    # public keys of the key cards, where the box opens with cards only
+    # The public keys of the key cards, if the box can be opened only with cards.
     key_cards = models.CharField(max_length=200, blank=True)
-    # from which the server's parts of the trackers follow; empty where voters get none
+    # The key from which the server derives its parts of the trackers. It is empty if voters get no trackers.
     tracker_key = models.CharField(max_length=64, blank=True)
     printed_paper = models.PositiveIntegerField(_("paper ballots printed"), default=0)
     destroyed = models.PositiveIntegerField(_("spares destroyed"), default=0)
-    # entered once, when casting has ended: a count that grows during the vote would identify people
+    # These are entered once, after casting has ended: a count that grew during the vote could identify voters.
     paper_issued = models.PositiveIntegerField(_("paper ballots issued"), default=0)
     paper_returned = models.PositiveIntegerField(_("paper ballots in the box"), default=0)
     paper_moved = models.PositiveIntegerField(_("paper ballots cast with unused slips"), default=0)
-    # neither drawn nor destroyed when the reason was written; negative: more drawn than printed
+    # How many ballots were neither drawn nor destroyed when the reason was given. Negative: more drawn than printed.
     missing = models.IntegerField(_("missing"), default=0)
     missing_reason = models.CharField(_("why they are missing"), max_length=300, blank=True)
-    # written at closing
+    # These are written when the poll is closed.
     due = models.PositiveIntegerField(pgettext_lazy("vote", "expected"), default=0)
     present = models.PositiveIntegerField(_("present"), default=0)
     box_errors = models.PositiveIntegerField(_("unreadable or missing ballots"), default=0)
-    # written at counting: the sheet as JSON, and the digest of the ballot book
+    # These are written when the poll is counted: the tally sheet as JSON, and the digest of the ballot book.
     totals = PackedText(blank=True)
     book_sha256 = models.CharField(max_length=64, blank=True)
-    # of all channels; written at certification, because discrepancies must be storable before it
+    # These totals of all channels are written at certification, because before that the figures may disagree.
     printed = models.PositiveIntegerField(_("printed"), default=0)
     issued = models.PositiveIntegerField(_("issued"), default=0)
     returned = models.PositiveIntegerField(_("returned"), default=0)
-    # written months later (voting.pruning)
+    # These are written months later, when `voting.pruning` moves the poll's rows into a file.
     pruned_rows = models.FileField(upload_to="votes/%Y", blank=True)
     pruned_slips_cast = models.PositiveIntegerField(default=0)
 
@@ -68,7 +68,8 @@ class Poll(models.Model):
         verbose_name_plural = pgettext_lazy("vote", "votes")
         constraints = [
             models.CheckConstraint(condition=models.Q(round__gte=1), name="poll_round"),
-            # 收回≤发出≤实到≤应到 and 印制=发出+销毁+说明原因的缺少数, or it is not certified
+            # A poll cannot be certified unless returned ≤ issued ≤ present ≤ due, and printed = issued + destroyed +
+            # missing.
             models.CheckConstraint(
                 condition=~models.Q(state__in=SIGNED)
                 | models.Q(
@@ -87,7 +88,7 @@ class Poll(models.Model):
 
     @property
     def printed_figures(self) -> Printed:
-        """Slips of all valid batches, and paper ballots."""
+        """Return how many slips and paper ballots were printed, destroyed and missing, without trial or void slips."""
         slips = self.batches.filter(trial=False, voided=False).aggregate(total=models.Sum("count"))["total"] or 0
         return Printed(slips + self.printed_paper, self.destroyed, self.missing)
 
@@ -96,14 +97,14 @@ class Poll(models.Model):
         return VoteRules.from_facts(self.rules)
 
     def subjects(self) -> list[Question]:
-        """The first line of each subject, in order."""
+        """Return the first question of each subject, in ballot order."""
         return list(self.questions.order_by("number"))[:: len(self.vote_rules.ballot.line_names)]
 
 
 class Question(models.Model):
-    """One line of the ballot. A subject has a row for each of its lines (`count.kinds`), all with its title and `ref`.
+    """One line of the ballot. A subject with several lines (see `count.kinds`) has a question for each.
 
-    `ref`: the reference of whoever prepared the poll.
+    All of a subject's questions have the same title and `ref`, by which the calling app identifies the subject.
     """
 
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="questions", db_index=False)
@@ -112,7 +113,7 @@ class Question(models.Model):
     subtitle = models.CharField(_("subtitle"), max_length=200, blank=True)
     ref = models.CharField(max_length=100, blank=True)
     recused = models.PositiveSmallIntegerField(_("voters who must leave the row blank"), default=0)
-    recused_ref = models.CharField(max_length=100, blank=True)  # that person on the roll
+    recused_ref = models.CharField(max_length=100, blank=True)  # the `ref` of that voter on the roll
     recused_absent = models.PositiveSmallIntegerField(default=0)  # written at closing
 
     class Meta:
@@ -126,7 +127,7 @@ class Question(models.Model):
 
 
 class Officer(models.Model):
-    """A person with an office in this poll and a PIN for it."""
+    """An officer of a poll, such as a teller or scrutineer, who confirms actions with a PIN."""
 
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="officers")
     name = models.CharField(_("name"), max_length=60)
@@ -146,7 +147,7 @@ class Officer(models.Model):
 
     @property
     def awaits_pin(self) -> bool:
-        """Enrolled by name: the PIN is chosen when the officer first acts."""
+        """Return whether the officer has no PIN yet. One who was enrolled by name chooses it at the first action."""
         return not is_password_usable(self.pin_hash)
 
     @property
@@ -155,7 +156,7 @@ class Officer(models.Model):
 
 
 class PollEvent(models.Model):
-    """An entry of the log: who did what, when. Casting a ballot is not logged."""
+    """An entry in the poll's log: who did what, and when. Casting a ballot is not logged."""
 
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="events")
     at = models.DateTimeField(auto_now_add=True)

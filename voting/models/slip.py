@@ -1,4 +1,4 @@
-"""Printed slips: batches, and the credential of each slip."""
+"""Models for printed slips: the batches, and the credential of each slip."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -25,14 +25,14 @@ class SlipBatch(models.Model):
 
 
 class Credential(models.Model):
-    """The public half of one slip's key (voting.codes.slip_key), and its status. Who holds the slip is unknown.
+    """The public key of one slip (see `voting.codes.slip_key`), and its status. Who holds the slip is not stored.
 
-    Rows are written in the order of keys, at printing and again at closing: neither their order nor their transaction
-    ids reveal anything.
+    Rows are written in the order of their keys, at printing and again at closing, so that neither their order nor their
+    transaction IDs reveal anything.
     """
 
     public_key = models.CharField(max_length=64, primary_key=True)
-    # no constraint in the database: it would lock the row of the poll for every ballot
+    # There is no foreign key constraint, because it would lock the poll's row for every ballot.
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="credentials", db_constraint=False)
     batch = models.ForeignKey(SlipBatch, on_delete=models.CASCADE, related_name="credentials", db_constraint=False)
     status = models.PositiveSmallIntegerField(choices=SlipStatus.choices, default=SlipStatus.WAITING)

@@ -7,10 +7,10 @@ from evaluation.base.core.calendar import Arrangement
 
 
 class HolidayEntry(models.Model):
-    """A year's days off and worked weekends, for the whole installation. A correction is a later row."""
+    """A year's public holidays and working weekends, for the whole installation. A correction is a new row."""
 
     year = models.PositiveSmallIntegerField()
-    text = models.TextField()  # as it was pasted
+    text = models.TextField()  # the notice that the administrator pasted
     days_off = models.JSONField()  # ISO dates
     worked = models.JSONField()
     entered_by = models.ForeignKey("roster.Membership", models.PROTECT, related_name="+")

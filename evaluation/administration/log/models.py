@@ -9,9 +9,9 @@ _SIGNER = Signer(salt="log seal")
 
 
 class LogSeal(models.Model):
-    """A digest over the events of an office since its last seal, and over that seal's digest.
+    """A link in the hash chain over an office's event log: a digest of the previous seal and all events since.
 
-    Each is signed when it is saved: whoever writes to the database without the SECRET_KEY makes none.
+    Each seal is signed with SECRET_KEY when it is saved, so access to the database is not enough to forge one.
     """
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="log_seals")
@@ -19,7 +19,8 @@ class LogSeal(models.Model):
     events = models.PositiveIntegerField()
     digest = models.CharField(max_length=64)
     made_at = models.DateTimeField(auto_now_add=True)
-    file = models.FileField(upload_to="log", blank=True)  # where its events are, if no longer in the database
+    # holds the events once they have been moved out of the database
+    file = models.FileField(upload_to="log", blank=True)
     signature = models.CharField(max_length=64)
 
     class Meta:

@@ -35,14 +35,16 @@ class Step(models.Model):
     """An entry in a case's history, visible to anyone who can see the case."""
 
     case = models.ForeignKey(Case, models.CASCADE, related_name="steps")
-    at = models.DateTimeField(default=timezone.now)  # when it happened
+    at = models.DateTimeField(default=timezone.now)  # when the step happened
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     action = models.CharField(max_length=60)  # the audit event name, such as "suggestion.hand_over"
-    words = models.TextField(blank=True)  # a reason, or what was done
+    words = models.TextField(blank=True)  # the reason for the step, or a description of what was done
     due_on = models.DateField(null=True, blank=True)  # the deadline set by this step
     recording = models.ForeignKey("core.Recording", models.PROTECT, null=True, blank=True, related_name="+")
-    changes = models.JSONField(null=True, blank=True)  # `changes.Change`s; null: it stored none
-    undone_action = models.CharField(max_length=60, blank=True, default="", db_default="")  # once it is taken back
+    # a list of `changes.Change`, used to undo the step; null if none were stored
+    changes = models.JSONField(null=True, blank=True)
+    # the step's original `action`, once the step has been taken back
+    undone_action = models.CharField(max_length=60, blank=True, default="", db_default="")
 
     class Meta:
         ordering = ["pk"]
@@ -58,11 +60,15 @@ class Promise(models.Model):
     text = models.CharField(_("Promised action"), max_length=200)
     due_on = models.DateField(_("Complete by"))
     outcome = models.CharField(max_length=10, choices=Outcome, default=Outcome.OPEN)
-    note = models.CharField(_("Delivery details"), max_length=300, blank=True)  # what was done, or why it was not
-    department = models.ForeignKey(Department, models.PROTECT, null=True, blank=True, related_name="+")  # who promised
-    postponed_from = models.DateField(null=True, blank=True)  # the day named in the reply, if `due_on` is a later one
-    asked_until = models.DateField(null=True, blank=True)  # a postponement on which the office has yet to decide
-    settled_on = models.DateField(null=True, blank=True)  # when it got its outcome
+    # what was done, or why the promise was not kept
+    note = models.CharField(_("Delivery details"), max_length=300, blank=True)
+    # the department that made the promise
+    department = models.ForeignKey(Department, models.PROTECT, null=True, blank=True, related_name="+")
+    # the due date in the original reply, if the promise was postponed since
+    postponed_from = models.DateField(null=True, blank=True)
+    # a later due date that was requested, and on which the office has yet to decide
+    asked_until = models.DateField(null=True, blank=True)
+    settled_on = models.DateField(null=True, blank=True)  # the day on which `outcome` was set
     made_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
@@ -80,7 +86,7 @@ class Promise(models.Model):
 
     @property
     def first_due_on(self) -> date:
-        """The day named in the reply."""
+        """Return the due date in the original reply, before any postponement."""
         return self.postponed_from or self.due_on
 
     @property

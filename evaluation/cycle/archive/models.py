@@ -12,18 +12,22 @@ from evaluation.cycle.plan.models import Assessment, Plan
 
 
 class FinalVersion(models.Model):
-    """The version of a paper that the office signed (定稿). Its files are rows of `Paper`; the last version counts."""
+    """The version of a paper that the office signed and uploaded (定稿).
+
+    Its files are rows of `Paper`. If a paper has several final versions, the latest one applies.
+    """
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="final_versions")
     plan = models.ForeignKey(Plan, models.PROTECT, null=True, blank=True, related_name="final_versions")
-    key = models.CharField(max_length=80)  # of the paper in the catalogue
+    key = models.CharField(max_length=80)  # the paper's key in the catalogue
     kind = models.CharField(max_length=40)
     number = models.PositiveSmallIntegerField()
-    title = models.CharField(max_length=300)  # as the index lists it
+    title = models.CharField(max_length=300)  # the title in the archive's index
     draft_name = models.CharField(max_length=150)  # the file name of the generated paper
-    draft_lines = models.JSONField()  # what the facts said at the upload, in the standard wording
-    edition = models.CharField(max_length=12, blank=True, default="", db_default="")  # that worded `draft_lines`
-    comparison = models.JSONField(null=True, blank=True)  # see `comparing.py`; None where no text was read
+    draft_lines = models.JSONField()  # the generated paper's text at the time of the upload, in the standard wording
+    # the edition of the standard wording that produced `draft_lines`
+    edition = models.CharField(max_length=12, blank=True, default="", db_default="")
+    comparison = models.JSONField(null=True, blank=True)  # see `comparing/uploads.py`; None if no text could be read
     uploaded_at = models.DateTimeField(auto_now_add=True)
     uploaded_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
     withdrawn_because = models.CharField(max_length=200, blank=True)
@@ -37,9 +41,9 @@ class FinalVersion(models.Model):
 
 
 class Paper(models.Model):
-    """A paper that was made (公文): its kind, whom it is about, and its file. Read them through `register.py`."""
+    """A filed document (公文), generated or uploaded. Read these rows through `filing/register.py`."""
 
-    # None: a letter about suggestions, which belong to no yearly evaluation
+    # The plan is null for papers outside a yearly evaluation, such as letters about suggestions.
     plan = models.ForeignKey(Plan, models.PROTECT, null=True, blank=True, related_name="papers")
     assessment = models.ForeignKey(Assessment, models.PROTECT, null=True, blank=True, related_name="papers")
     meeting_code = models.CharField(max_length=12, blank=True)
@@ -48,16 +52,17 @@ class Paper(models.Model):
     file = models.FileField(upload_to="papers/%Y")
     sha256 = DigestField()
     size = models.PositiveIntegerField()
-    written_on = models.DateField(null=True, blank=True)  # 成文日期: what stands under the paper, not when it was kept
+    # 成文日期: the date printed on the paper, not the day of filing
+    written_on = models.DateField(null=True, blank=True)
     made_at = models.DateTimeField(auto_now_add=True)
     made_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
-    # came from outside: kept byte for byte, and never opened or converted outside the sandbox
+    # An uploaded file is stored unchanged, and is never opened or converted outside the sandbox.
     uploaded = models.BooleanField(default=False, db_default=False)
     final = models.ForeignKey(FinalVersion, models.PROTECT, null=True, blank=True, related_name="files", db_index=False)
-    # filed after the year was sealed, and in no supplement or correction yet
+    # The paper was filed after the year was sealed, and no supplement or corrected bundle contains it yet.
     pending = models.BooleanField(default=False, db_default=False)
-    edition = models.CharField(max_length=12, blank=True, default="", db_default="")  # see `editions.py`
-    # made for a bundle from a result that was withdrawn since: it is in no later one
+    edition = models.CharField(max_length=12, blank=True, default="", db_default="")  # see `comparing/editions.py`
+    # The paper was made for a bundle from a result that has since been withdrawn. Later bundles leave it out.
     is_obsolete = models.BooleanField(default=False, db_default=False)
 
     class Meta:
@@ -68,48 +73,50 @@ class Paper(models.Model):
         return self.file_name
 
 
-Holder = Plan | Congress  # of a kept copy
-OF_A_FINAL = models.Q(is_sent=False, paper__final__isnull=False)  # copies that stand for a final version
+Holder = Plan | Congress  # the owner of a kept copy
+OF_A_FINAL = models.Q(is_sent=False, paper__final__isnull=False)  # selects the copies of final versions
 
 
 def congress_of(holder: Holder) -> Congress:
-    """Return the congress whose copies these are."""
+    """Return the holder if it is a congress, or else the plan's congress."""
     return holder.congress if isinstance(holder, Plan) else holder
 
 
 def plan_of_holder(holder: Holder) -> Plan | None:
-    """Return the plan, or None for the papers that belong to no plan."""
+    """Return the holder if it is a plan, or else None."""
     return holder if isinstance(holder, Plan) else None
 
 
 class KeptCopy(models.Model):
-    """A paper as it was printed, signed as a final version, sent, or made final (留存件). Never slips or key cards.
+    """A copy (留存件) of a paper as it was when it was printed, signed, sent or made final.
 
-    It has either a plan or a congress. A congress's copy is one of `OFFICE_PAPERS`, and its key names its subject.
+    A copy belongs to either a plan or a congress. A congress's copy is of a kind in `OFFICE_PAPERS`, and its key names
+    its subject. Voting slips and key cards are never kept.
     """
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, null=True, blank=True, related_name="copies_kept")
     plan = models.ForeignKey(Plan, models.PROTECT, null=True, blank=True, related_name="copies_kept", db_index=False)
-    key = models.CharField(max_length=80)  # of the paper in the catalogue
+    key = models.CharField(max_length=80)  # the paper's key in the catalogue
     kind = models.CharField(max_length=40)
     title = models.CharField(max_length=200)
     assessment = models.ForeignKey(Assessment, models.CASCADE, null=True, blank=True, related_name="+")
     meeting_code = models.CharField(max_length=12, blank=True)
     paper = models.ForeignKey(Paper, models.CASCADE, null=True, blank=True, related_name="copies")
-    is_form = models.BooleanField(default=False)  # it has no file, and is only compared
+    is_form = models.BooleanField(default=False)  # a form has no file; only its text is kept, for comparison
     is_sent = models.BooleanField(default=False)  # issued with a number, reported upward, or kept for a final step
-    # the `FinalStep` for which it was kept automatically; such a copy does not show that anything left the office
+    # The `FinalStep` for which the copy was kept automatically. Such a copy is no proof that the paper left the office.
     final_step = models.CharField(max_length=80, blank=True, default="", db_default="")
-    downloaded_at = models.DateTimeField(null=True, blank=True)  # when the office last did; None if it never has
-    is_replaced = models.BooleanField(default=False)  # by a later copy, or withdrawn
-    lines = models.JSONField()  # what the facts said, in the standard wording of `edition`
-    names = models.JSONField(default=dict, db_default={})  # see `comparing/names.py`
+    downloaded_at = models.DateTimeField(null=True, blank=True)  # the office's last download; None if there was none
+    is_replaced = models.BooleanField(default=False)  # a later copy replaced it, or it was withdrawn
+    lines = models.JSONField()  # the paper's text, in the standard wording of `edition`
+    names = models.JSONField(default=dict, db_default={})  # the names in use at the time; see `comparing/names.py`
     edition = models.CharField(max_length=12)
     at = models.DateTimeField(auto_now_add=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
-    outdated_digest = models.CharField(max_length=16, blank=True)  # of the text at the last comparison, if it differed
-    # the office sends no correction: for which text it has said so, and why
+    # the digest of the current text, if it differed at the last comparison
+    outdated_digest = models.CharField(max_length=16, blank=True)
+    # The office decided not to correct an outdated copy. The digest is of the text for which it decided so.
     accepted_digest = models.CharField(max_length=16, blank=True)
     accepted_because = models.CharField(max_length=200, blank=True)
     accepted_at = models.DateTimeField(null=True, blank=True)
@@ -146,14 +153,14 @@ class KeptCopy(models.Model):
 
 
 class TypedSection(models.Model):
-    """What the office typed in one section of a paper. Without a row the section has its draft."""
+    """Text that the office typed for one section of a paper. A section without a row uses the generated draft."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="typed_sections", db_index=False)
-    key = models.CharField(max_length=80)  # of the paper in the catalogue
+    key = models.CharField(max_length=80)  # the paper's key in the catalogue
     kind = models.CharField(max_length=40)
     section = models.CharField(max_length=20)
     text = models.TextField(blank=True)
-    draft = models.TextField(blank=True)  # as it was when the text was saved
+    draft = models.TextField(blank=True)  # the generated draft at the time when `text` was saved
 
     class Meta:
         ordering = ["pk"]
@@ -164,18 +171,21 @@ class TypedSection(models.Model):
 
 
 class PrunedPapers(models.Model):
-    """Rows of `Paper` that have moved into a file. A migration that renames or drops a field must rewrite these."""
+    """A file that holds old rows of `Paper`, which were moved out of the database.
+
+    A migration that renames or drops a field of `Paper` must also rewrite these files.
+    """
 
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="+")
     file = models.FileField(upload_to="registers/%Y")
-    counts = models.JSONField()  # by kind; empty once the rows are back in their table
+    counts = models.JSONField()  # the number of papers of each kind; empty once the rows are back in the database
 
     def __str__(self) -> str:
         return str(self.file)
 
 
 class OwnTemplate(models.Model):
-    """A congress's own wording of one kind of paper: a Word file with placeholders; the last one counts."""
+    """A congress's own Word template for one kind of paper. If there are several, the latest one applies."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="templates")
     kind = models.CharField(max_length=40)
@@ -194,7 +204,7 @@ class OwnTemplate(models.Model):
 
 
 class Bundle(models.Model):
-    """The sealed archive of a cycle: one zip that refuses change; a correction is a second one naming the first."""
+    """The sealed archive of a plan, as one zip file. It never changes: a correction is a new bundle that names it."""
 
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="bundles")
     corrects = models.OneToOneField("self", models.PROTECT, null=True, blank=True, related_name="corrected_by")
@@ -204,7 +214,8 @@ class Bundle(models.Model):
     size = models.PositiveBigIntegerField()
     sealed_at = models.DateTimeField(auto_now_add=True)
     sealed_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
-    changed_by = models.JSONField(default=list, db_default=[])  # names of the actions on its results since sealing
+    # the names of the actions that changed results after sealing
+    changed_by = models.JSONField(default=list, db_default=[])
 
     class Meta:
         ordering = ["pk"]
@@ -214,14 +225,15 @@ class Bundle(models.Model):
 
 
 class Supplement(models.Model):
-    """What came after sealing (补充卷): a sealed zip of its own that names its bundle by the digest."""
+    """A sealed zip file of the papers filed after a bundle was sealed (补充卷). It names the bundle by its digest."""
 
     bundle = models.ForeignKey(Bundle, models.PROTECT, related_name="supplements")
-    number = models.PositiveSmallIntegerField()  # counted through the year
+    number = models.PositiveSmallIntegerField()  # supplements are numbered consecutively within their year
     reason = models.CharField(max_length=200)
-    retention_classes = models.JSONField()  # of what is in it
+    retention_classes = models.JSONField()  # the retention classes of its papers
     withdrawn_because = models.CharField(max_length=200, blank=True, default="", db_default="")
-    file = models.FileField(upload_to="bundles/%Y", blank=True)  # empty once all those classes are destroyed
+    # empty once the papers of all its classes have been destroyed
+    file = models.FileField(upload_to="bundles/%Y", blank=True)
     sha256 = models.CharField(max_length=64)
     size = models.PositiveBigIntegerField()
     sealed_at = models.DateTimeField(auto_now_add=True)
@@ -236,19 +248,19 @@ class Supplement(models.Model):
 
 
 class DeletedPlan(models.Model):
-    """A single meeting or a review that was deleted keeps its place in the count, so that no 档号 is given twice."""
+    """A placeholder for a deleted single meeting or review, so that its archive number (档号) is not used again."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     year = models.PositiveSmallIntegerField()
     process = models.CharField(max_length=30)
-    number = models.PositiveBigIntegerField()  # the key that it had
+    number = models.PositiveBigIntegerField()  # the primary key of the deleted plan
 
     def __str__(self) -> str:
         return f"{self.year} {self.process} {self.number}"
 
 
 class Destruction(models.Model):
-    """Archived material of one class that was destroyed after its retention period, and on whose word."""
+    """A record that archived papers of one retention class were destroyed, by whom and before which witness."""
 
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="destructions")
     retention_class = models.CharField(max_length=40)
@@ -266,7 +278,7 @@ class Destruction(models.Model):
 
 
 class Kit(models.Model):
-    """The papers of one meeting in one zip, as they were when somebody asked for them."""
+    """A zip file of one meeting's papers, as they were when somebody requested it."""
 
     meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="kits")
     file = models.FileField(upload_to="kits/%Y")
@@ -282,13 +294,14 @@ class Kit(models.Model):
 
 
 class UpwardReport(models.Model):
-    """The report upward (上报) of a year, as it was sent."""
+    """A record that a year's report was sent to the higher body (上报)."""
 
     plan = models.OneToOneField(Plan, models.PROTECT, related_name="upward_report")
     addressee = models.CharField(_("Reported to"), max_length=120)
     reported_on = models.DateField(_("Reported on"))
     document_number = models.CharField(_("Document number"), max_length=60, blank=True)
-    paper = models.ForeignKey(Paper, models.SET_NULL, null=True, blank=True, related_name="+")  # as it stood that day
+    # the report as it was sent
+    paper = models.ForeignKey(Paper, models.SET_NULL, null=True, blank=True, related_name="+")
     at = models.DateTimeField(auto_now_add=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
 
@@ -297,7 +310,7 @@ class UpwardReport(models.Model):
 
 
 class LetterNumber(models.Model):
-    """A document number (发文字号) that is taken: by a letter of this site, or by what `used_for` names."""
+    """A document number (发文字号) that is in use, either by a `Letter` or by the outside paper named in `used_for`."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="letter_numbers")
     code = models.CharField(_("Document number prefix"), max_length=20)  # 机关代字
@@ -305,7 +318,8 @@ class LetterNumber(models.Model):
     number = models.PositiveSmallIntegerField(_("Number"))
     used_for = models.CharField(_("Used for"), max_length=200, blank=True)
     series = models.CharField(max_length=20, blank=True, default="", db_default="")  # see `series_of`
-    issuer = models.CharField(max_length=120, blank=True, default="", db_default="")  # see `letters.other_issuer`
+    # see `letters.issuing.other_issuer`
+    issuer = models.CharField(max_length=120, blank=True, default="", db_default="")
 
     class Meta:
         ordering = ["code", "-year", "-number"]
@@ -319,17 +333,20 @@ class LetterNumber(models.Model):
         ]
 
     def __str__(self) -> str:
-        """With the name of its series, where it has no code: 纪要2026年第3期."""
+        """Return the printed number. One without a prefix gets its issuer and series in front: 纪要2026年第3期."""
         return f"{self.issuer}{NAMES[Form(self.series)]}{self.printed}" if self.series else self.printed
 
     def of_its_series(self) -> "models.QuerySet[LetterNumber]":
-        """Those of its year that are counted with it. Without a code, each issuer counts for itself."""
+        """Return the numbers of the same year and sequence. Without a prefix, each issuer has its own sequence."""
         same = LetterNumber.objects.filter(congress=self.congress, series=self.series, code=self.code, year=self.year)
         return same.filter(issuer=self.issuer) if self.series else same
 
     @staticmethod
     def series_of(form: Form, code: str) -> str:
-        """A code is one series, whatever bears it. Without one, each form is counted by itself."""
+        """Return the value for `series`: the form if the number has no prefix, or else "".
+
+        All papers with the same prefix share one sequence. Without a prefix, each form of paper has its own.
+        """
         return "" if code or form in WITH_A_CODE else form.value
 
     @property
@@ -340,13 +357,13 @@ class LetterNumber(models.Model):
 
 
 class Letter(models.Model):
-    """An official letter on its way out (发文稿纸): who did which step on which day, and the paper that was issued."""
+    """An official letter's routing record (发文稿纸): who drafted, checked and signed it, and the issued paper."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="letters")
     plan = models.ForeignKey(
         Plan, models.PROTECT, null=True, blank=True, related_name="letters"
-    )  # as that of its paper
-    key = models.CharField(max_length=60)  # of the paper in the catalogue
+    )  # the same plan as its paper's
+    key = models.CharField(max_length=60)  # the paper's key in the catalogue
     drafted_by = models.CharField(_("Drafted by"), max_length=60, blank=True)
     drafted_on = models.DateField(_("Drafted on"), null=True, blank=True)
     checked_by = models.CharField(_("Checked by"), max_length=60, blank=True)
@@ -360,7 +377,7 @@ class Letter(models.Model):
     number = models.OneToOneField(LetterNumber, models.PROTECT, null=True, blank=True, related_name="letter")
     paper = models.OneToOneField(Paper, models.SET_NULL, null=True, blank=True, related_name="letter")
     withdrawn_because = models.CharField(_("Reason"), max_length=200, blank=True)
-    listed = models.JSONField(null=True, blank=True)  # the keys of `FinalPapers.rows`, noted when it is issued
+    listed = models.JSONField(null=True, blank=True)  # the keys of `FinalPapers.rows` at the time of issue
 
     class Meta:
         ordering = ["pk"]

@@ -8,13 +8,13 @@ from evaluation.cycle.plan.models import Assessment, Closing, Plan
 
 
 class CollectionClosing(Closing):
-    """The collection of opinions about one deputy was closed; while the last row stands nothing more comes in."""
+    """A record that the collection of opinions about one deputy was closed. None are accepted until it is reopened."""
 
     recording = models.ForeignKey("core.Recording", models.PROTECT, null=True, blank=True, related_name="+")
 
 
 class OpinionTopic(models.Model):
-    """A line of the summary table (征求意见汇总表): similar opinions about one deputy, said once."""
+    """A topic that groups similar opinions about one deputy. It is one row of the summary table (征求意见汇总表)."""
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="topics")
     title = models.CharField(_("title"), max_length=200)
@@ -28,37 +28,40 @@ class OpinionTopic(models.Model):
 
 
 class Opinion(models.Model):
-    """One opinion about one deputy. It has no raiser: only whoever wrote it down, and perhaps a private code.
+    """One opinion about one deputy. The voter is not stored: only who wrote it down, and perhaps a private code.
 
-    It waits until the office releases it. Whoever is not the office reads it through `queries.released`.
+    Only the office sees an opinion until it releases it. Everybody else reads opinions through `queries.released`.
     """
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="opinions", db_index=False)
     channel = models.CharField(_("channel"), max_length=10, choices=Channel)
     heard_on = models.DateField(_("date"))
     place = models.CharField(_("place"), max_length=80, blank=True)
-    text = models.TextField(_("opinion"))  # as it is passed on
+    text = models.TextField(_("opinion"))  # the wording that is passed on
     original = models.TextField(
         blank=True, default="", db_default=""
-    )  # as it came in, if the office has changed `text`
-    # released by somebody who was shown that the deputy reads `text` under a group's title too
+    )  # the wording that came in, if the office has changed `text`
+    # The person who released the opinion was told that the deputy reads `text`, even when it is grouped under a topic.
     shows_wording = models.BooleanField(default=False, db_default=False)
     tags = models.JSONField(_("tags"), default=list)
     is_problem = models.BooleanField(_("raises a problem"), default=False)
-    is_praise = models.BooleanField(null=True, blank=True)  # None: nobody has said that it is praise, or none
-    stands_alone = models.BooleanField(default=False, db_default=False)  # the office took it out of a group
+    is_praise = models.BooleanField(null=True, blank=True)  # None if nobody has decided whether it is praise
+    stands_alone = models.BooleanField(default=False, db_default=False)  # the office took it out of a topic
     state = models.CharField(max_length=12, choices=OpinionState, default=OpinionState.KEPT)
-    state_reason = models.CharField(max_length=200, blank=True)  # why it is held or set aside; to whom it is referred
-    # Sealed papers count what was released. So criticism that is referred or set aside after sealing keeps `state`.
+    # why it is held or set aside, or to whom it was referred
+    state_reason = models.CharField(max_length=200, blank=True)
+    # Sealed papers count the released opinions, so `state` must not change after sealing. If an opinion is referred or
+    # set aside later, the new state is stored here.
     later_state = models.CharField(max_length=12, choices=OpinionState, blank=True, default="", db_default="")
     topic = models.ForeignKey(OpinionTopic, models.SET_NULL, null=True, blank=True, related_name="opinions")
     collector = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
-    is_imported = models.BooleanField(default=False, db_default=False)  # `collector` only brought in the list
-    # SHA-256 of the private code with which the raiser looks later; the code itself is shown once and not kept
+    # it came from a list, which `collector` only imported
+    is_imported = models.BooleanField(default=False, db_default=False)
+    # SHA-256 of the private code with which the voter can look the opinion up. The code is shown once and not stored.
     code_digest = models.CharField(max_length=64, blank=True, db_index=True)
-    resolved = models.BooleanField(null=True, blank=True)  # what the raiser said afterwards
+    resolved = models.BooleanField(null=True, blank=True)  # the voter's later answer to whether the matter was resolved
     resolved_note = models.CharField(max_length=300, blank=True)
-    made_on = models.DateField(auto_now_add=True)  # a day, not a time: times can be matched with logs
+    made_on = models.DateField(auto_now_add=True)  # no time is stored, because a time could be matched with server logs
 
     class Meta:
         ordering = ["pk"]
@@ -69,12 +72,12 @@ class Opinion(models.Model):
 
     @property
     def own_words(self) -> str:
-        """For the office and for whoever holds the private code."""
+        """Return the voter's original wording. Only the office and the holder of the private code may see it."""
         return self.original or self.text
 
     @property
     def is_carried(self) -> bool:
-        """As `queries.CARRIED`."""
+        """Return whether it was copied from a year in which the deputy did not report. See `queries.CARRIED`."""
         return self.is_imported and self.collector_id is None
 
     @property
@@ -83,7 +86,7 @@ class Opinion(models.Model):
 
     @property
     def nature(self) -> Nature:
-        """Return what the voter or the office has said. One that was released without a word is a general opinion."""
+        """Return whether it is a problem, praise or neither. One released without a decision is a general opinion."""
         if self.is_problem:
             return Nature.PROBLEM
         if self.is_waiting and self.is_praise is None:
@@ -92,21 +95,21 @@ class Opinion(models.Model):
 
     @property
     def outcome(self) -> OpinionState:
-        """Return what became of the opinion in the end, also after its year was sealed."""
+        """Return the opinion's latest state, including a change after its year was sealed."""
         return OpinionState(self.later_state or self.state)
 
     @property
     def referred_to(self) -> str:
-        """Return the body that got it; empty if there is none."""
+        """Return the body to which the opinion was referred, or "" if it was not referred."""
         return self.state_reason if self.outcome == OpinionState.REFERRED else ""
 
 
 class OwnTopic(models.Model):
-    """An office's addition to the list of topics: a new topic, or more words for a usual one of the same title."""
+    """An office's addition to the list of topics: a new topic, or more keywords for the built-in one of that title."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="+", db_index=False)
     title = models.CharField(max_length=200)
-    words = models.TextField()  # parted by spaces
+    words = models.TextField()  # keywords, separated by spaces
 
     class Meta:
         ordering = ["pk"]
@@ -117,7 +120,7 @@ class OwnTopic(models.Model):
 
 
 class OpinionPoster(models.Model):
-    """The address of an anonymous web form, printed as a QR poster: for a deputy, a constituency or the plan."""
+    """A poster whose QR code opens an anonymous opinion form, for one deputy, one constituency or the whole plan."""
 
     code = CodeField()
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="posters")

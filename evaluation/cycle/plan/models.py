@@ -16,7 +16,7 @@ from evaluation.cycle.plan.subjects import KINDS, Subject
 
 class PlanQuerySet(models.QuerySet["Plan"]):
     def years(self) -> "PlanQuerySet":
-        """The yearly plans for deputies."""
+        """Return the yearly plans for deputies, without single meetings and reviews."""
         return self.exclude(process__in=NO_YEAR)
 
     def single_meetings(self) -> "PlanQuerySet":
@@ -24,10 +24,10 @@ class PlanQuerySet(models.QuerySet["Plan"]):
 
 
 class Plan(models.Model):
-    """The implementation plan (实施方案) of one year: every rule that varies between places is a parameter.
+    """The implementation plan (实施方案) of a yearly evaluation, a single meeting or a review.
 
-    `parameters` maps a key of `evaluation.cycle.plan.parameters` to {"value": …, "source": Source, "basis": text};
-    the typed reading of it is `parameters.Rules.of(plan.parameters)`.
+    Every rule that varies between places is a parameter. `parameters` maps a key of `evaluation.cycle.plan.parameters`
+    to {"value": …, "source": Source, "basis": text}. `Rules.of(plan.parameters)` returns the typed values.
     """
 
     code = CodeField()
@@ -35,20 +35,20 @@ class Plan(models.Model):
     term = models.ForeignKey(Term, models.PROTECT, related_name="plans", null=True, blank=True)
     year = models.PositiveSmallIntegerField(_("year"))
     title = models.CharField(_("title"), max_length=120)
-    scheme = models.CharField(_("scheme"), max_length=30)  # key of the preset it was made from
-    process = models.CharField(max_length=30, default="cycle", db_default="cycle")  # name of its definition
+    scheme = models.CharField(_("scheme"), max_length=30)  # the key of the preset that the plan was made from
+    process = models.CharField(max_length=30, default="cycle", db_default="cycle")  # the name of its process definition
     subjects = models.CharField(max_length=12, default="deputy", db_default="deputy")  # a key of `SUBJECTS`
     parameters = models.JSONField(_("parameters"), default=dict)
     state = models.CharField(_("state"), max_length=10, choices=PlanState, default=PlanState.DRAFT)
     copied_from = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="copies")
-    # of a single meeting: the year in which it counts. It keeps its own rules, results and archive
+    # For a single meeting: the yearly plan in which it counts. The meeting keeps its own rules, results and archive.
     part_of = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="joined")
     lock_version = models.PositiveIntegerField(default=0)  # optimistic lock, incremented on every save
     steps_done = models.JSONField(default=list)  # URL names of the pages that were saved or answered
     published_at = models.DateTimeField(null=True, blank=True)
     published_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
-    frozen_digest = models.CharField(max_length=64, blank=True)  # SHA-256 of what publishing froze
-    # who must have reported this year and was left off all the same: their names as published, and why
+    frozen_digest = models.CharField(max_length=64, blank=True)  # SHA-256 of the content that was frozen at publication
+    # The names of deputies who were due to report this year but were left off the published plan, and the reason.
     left_off = models.TextField(blank=True)
     left_off_reason = models.CharField(max_length=200, blank=True)
     on_paper = models.JSONField(default=dict, db_default={})  # stage → the day (ISO) on which it was done on paper
@@ -74,12 +74,12 @@ class Plan(models.Model):
 
     @property
     def rates_again(self) -> bool:
-        """Whether it is a further rating of the review that it was `copied_from`."""
+        """Return whether this plan is a further rating of the review in `copied_from`."""
         return self.is_single_meeting and self.copied_from_id is not None
 
     @property
     def is_year(self) -> bool:
-        """Whether it is one of `years()`."""
+        """Return whether this is a yearly plan, and not a single meeting or a review."""
         return not self.is_single_meeting and not self.is_review
 
     @property
@@ -87,7 +87,7 @@ class Plan(models.Model):
         return self.subjects == SubjectKind.DEPUTY
 
     def get_state_display(self) -> str:  # type: ignore[no-redef]  # Django adds its own only where there is none
-        """A single meeting owes no report upward, and neither does a year whose rules do not demand it."""
+        """Return the state's label. A sealed plan that owes no report upward is labelled simply “Sealed”."""
         if self.state == PlanState.SEALED and (
             self.is_single_meeting or not Rules.of(self.parameters).demands(Stage.REPORTING)
         ):
@@ -96,17 +96,18 @@ class Plan(models.Model):
 
 
 class PlanStep(models.Model):
-    """One step of a published plan, as its process definition wrote it. Read them through `plan.steps`."""
+    """One step of a published plan, copied from its process definition. Read these rows through `plan.steps`."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="steps", db_index=False)
-    name = models.CharField(max_length=40)  # of its node in the definition
+    name = models.CharField(max_length=40)  # the name of its node in the process definition
     order = models.PositiveSmallIntegerField()
     stage = models.CharField(max_length=14)  # a `Stage`
     waits_for = models.JSONField(default=dict)  # stage → the names of its steps that come before this one
-    asks = models.JSONField(default=list)  # the kinds of to-dos about single subjects that belong to it
-    is_strict = models.BooleanField()  # its stage is refused until its turn; otherwise only nobody is asked before
-    is_listed = models.BooleanField()  # its stage has dates, a place on the year's line and a menu entry
-    is_optional = models.BooleanField()  # offered with a button
+    asks = models.JSONField(default=list)  # the kinds of to-do about single subjects that belong to this step
+    # True: its stage's actions are refused until its turn. False: only its to-dos wait.
+    is_strict = models.BooleanField()
+    is_listed = models.BooleanField()  # its stage has dates, a place on the year's timeline and a menu entry
+    is_optional = models.BooleanField()  # the office starts it with a button
     is_taken = models.BooleanField()  # false for an optional step until that button is pressed
 
     class Meta:
@@ -121,10 +122,10 @@ class PlanStep(models.Model):
 
 
 class StepHold(models.Model):
-    """The process has not come to a strict step yet, in one round. It deletes the row when it does."""
+    """A block on a strict step for one round. The process deletes the row when it reaches the step."""
 
     step = models.ForeignKey(PlanStep, models.CASCADE, related_name="holds", db_index=False)
-    round = models.PositiveBigIntegerField()  # the key of a group, or 0 for everybody
+    round = models.PositiveBigIntegerField()  # the primary key of a group of deputies, or 0 for everybody
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["step", "round"], name="hold_once")]
@@ -149,7 +150,7 @@ class ContentItem(models.Model):
 
 
 class ScheduleEntry(models.Model):
-    """When a stage begins and by when it is due, both days included."""
+    """The first day and the due date of a stage. Both days belong to the stage."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="schedule")
     stage = models.CharField(max_length=14, choices=Stage)
@@ -168,14 +169,15 @@ class ScheduleEntry(models.Model):
 
 
 class SchemeText(models.Model):
-    """The text of the scheme that an office uploaded, and from which its plan was drawn up."""
+    """The text of the scheme that an office uploaded or pasted, and from which its plan was drawn up."""
 
     plan = models.OneToOneField(Plan, models.CASCADE, related_name="scheme_text")
-    text = models.TextField()  # as `recognition.clean` returns it
-    file_name = models.CharField(max_length=120, blank=True)  # empty: it was pasted
-    file = models.FileField(upload_to="schemes/%Y", blank=True, default="", db_default="")  # as it was uploaded
-    pasted = models.TextField(blank=True, default="", db_default="")  # as it was pasted
-    # whether it is this plan's own scheme, not an earlier year's; None: nobody said, see `schemes.of_record`
+    text = models.TextField()  # the text after `recognition.clean`
+    file_name = models.CharField(max_length=120, blank=True)  # empty if the text was pasted
+    # the uploaded file, unchanged
+    file = models.FileField(upload_to="schemes/%Y", blank=True, default="", db_default="")
+    pasted = models.TextField(blank=True, default="", db_default="")  # the pasted text, unchanged
+    # Whether this is the plan's own scheme, and not an earlier year's. None: not stated; see `schemes.of_record`.
     is_of_record = models.BooleanField(null=True)
     confirmed_at = models.DateTimeField(null=True, blank=True)  # when somebody compared the rules with the text
 
@@ -202,7 +204,7 @@ class Approval(models.Model):
 
     @property
     def meeting(self) -> str:
-        """As papers name it: 云岚县人大常委会第12次主任会议."""
+        """Return the approving meeting's name for papers, such as 云岚县人大常委会第12次主任会议."""
         if not self.number:
             return self.body
         kind = next((kind for kind in ("主任会议", "会议") if self.body.endswith(kind)), "")
@@ -210,7 +212,7 @@ class Approval(models.Model):
 
 
 class Amendment(models.Model):
-    """A dated change of a published plan: what was, what is, why, by whom."""
+    """A change to a published plan, with the old and new values, the reason and the author."""
 
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="amendments")
     at = models.DateTimeField(auto_now_add=True)
@@ -227,9 +229,9 @@ class Amendment(models.Model):
 
 
 class Assessment(models.Model):
-    """One subject in one plan. Reports, opinions, meetings, results and items all link to it.
+    """One subject, usually a deputy, in one plan. Reports, opinions, meetings, results and items all link to it.
 
-    It belongs to the congress that evaluates (the plan's), which need not be the one that elected.
+    It belongs to the plan's congress, which need not be the congress that the deputy was elected to.
     """
 
     code = CodeField()
@@ -237,21 +239,21 @@ class Assessment(models.Model):
     kind = models.CharField(
         max_length=12, choices=SubjectKind, default=SubjectKind.DEPUTY, db_default=SubjectKind.DEPUTY
     )
-    # a deputy's own, or the one to which a bare name was tied: whose report for the term this is
+    # The deputy's mandate. For a subject entered as a bare name, it is null until the name is tied to the roster.
     mandate = models.ForeignKey(
         Mandate, models.PROTECT, null=True, blank=True, related_name="assessments", db_index=False
     )
-    # of a subject that the roster does not name; read them through `subject`
+    # These fields describe a subject that is not taken from the roster. Read them through `subject`.
     name = models.CharField(_("name"), max_length=60, blank=True, default="", db_default="")
     post = models.CharField(_("post"), max_length=120, blank=True, default="", db_default="")
     pinyin = models.CharField(max_length=120, blank=True, editable=False, default="", db_default="")
     strokes = StrokesField()
     initials = models.CharField(max_length=30, blank=True, editable=False, default="", db_default="")
-    # the unit whose accounts write and answer for it
+    # The department whose accounts write and answer for this subject.
     department = models.ForeignKey(
         Department, models.PROTECT, null=True, blank=True, related_name="assessments", db_index=False
     )
-    # of a further rating: the first assessment of this subject, in its review
+    # In a further rating: this subject's first assessment, in the review.
     repeats = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="repeated", db_index=False)
     group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="assessments")
     order = models.PositiveSmallIntegerField(_("order"), default=0)
@@ -264,11 +266,13 @@ class Assessment(models.Model):
     )
     delivery_reason = models.CharField(_("reason"), max_length=200, blank=True, default="", db_default="")
     replaced_by = models.OneToOneField("self", models.PROTECT, null=True, blank=True, related_name="replaces")
-    # who reviews, informs and signs off; the substitute where the leader is the deputy (nobody does it for himself)
+    # The person who reviews the report, tells the result and signs off. Nobody does this for themselves, so a group's
+    # leader gets a substitute.
     reviewer = models.ForeignKey(
         Membership, models.PROTECT, null=True, blank=True, related_name="reviews", verbose_name=_("reviewer")
     )
-    # the plan's year while the deputy reports by it; empty in a draft, in a cancelled plan and for whoever left
+    # The plan's year, which a constraint uses to allow one report a year. It is null in a draft or cancelled plan, and
+    # for a deputy who has left the plan.
     reports_in = models.PositiveSmallIntegerField(null=True, blank=True, editable=False)
     made_at = models.DateTimeField(auto_now_add=True)
 
@@ -303,15 +307,16 @@ class Assessment(models.Model):
         return self.participation == Participation.WITHDRAWN and self.participation_reason in TERM_ENDED
 
     def get_participation_display(self) -> str:  # type: ignore[no-redef]  # Django lets a model override it
-        """Tell a term that ran out from a mandate that ended early: the deputy may have been elected again."""
+        """Return the participation's label. A term that ran out has its own, as the deputy may be re-elected."""
         label = _("Term ended before reporting") if self.ended_with_term else Participation(self.participation).label
         return str(label)
 
 
 class Closing(models.Model):
-    """Something about one deputy was closed, and perhaps opened again. Each closing is a row of its own.
+    """The base for records that something about one subject was closed, and perhaps reopened.
 
-    So the record shows both. `turn` counts from 1: two people who press at once cannot close it twice.
+    Each closing is a new row, so the history is kept. `turn` counts from 1 and is unique, so two people who press the
+    button at the same time cannot both close it.
     """
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="%(class)ss", db_index=False)
@@ -320,7 +325,7 @@ class Closing(models.Model):
     closed_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     reopened_at = models.DateTimeField(null=True, blank=True)
     reopened_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
-    reason = models.CharField(max_length=200, blank=True)  # why it was opened again
+    reason = models.CharField(max_length=200, blank=True)  # why it was reopened
 
     class Meta:
         abstract = True

@@ -29,26 +29,33 @@ from evaluation.work.suggestion.models import Suggestion
 
 
 class ListClosing(Closing):
-    """The rectification list of one deputy was closed for the year."""
+    """A record that one deputy's rectification list was closed for the year."""
 
-    after_sealing = models.BooleanField(default=False, db_default=False)  # so the sealed bundle does not have it
+    # if so, the sealed bundle does not show the closing
+    after_sealing = models.BooleanField(default=False, db_default=False)
     recording = models.ForeignKey(Recording, models.PROTECT, null=True, blank=True, related_name="+")
 
 
 class Worded(models.Model):
-    """How the wording of a problem stands to the opinion or ballot comment behind it. `following` keeps it so."""
+    """The base for rows whose problem text may be copied from an opinion or a ballot comment, called the source.
 
-    is_borrowed = models.BooleanField(default=False, db_default=False)  # the office did not type it
-    # the source was withdrawn, or lends words with a mask: an item awaits the office, a decision is out of sight
+    `problems/following.py` updates these fields when the source changes.
+    """
+
+    # the text was copied from the source, not typed by the office
+    is_borrowed = models.BooleanField(default=False, db_default=False)
+    # The source was withdrawn, or the copied text contains a masked name. A stale item waits for the office to deal
+    # with it, and a stale decision is hidden.
     is_stale = models.BooleanField(default=False, db_default=False)
-    source_digest = models.CharField(max_length=16, blank=True, default="", db_default="")  # of its words, last seen
+    # the digest of the source's text when it was last read
+    source_digest = models.CharField(max_length=16, blank=True, default="", db_default="")
 
     class Meta:
         abstract = True
 
 
 class Item(Case, Worded):
-    """A problem that is tracked until it is signed off."""
+    """A rectification item: a problem and its measure, tracked until the work is done or dropped."""
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="items")
     source = models.CharField(_("source"), max_length=10, choices=ItemSource)
@@ -56,24 +63,25 @@ class Item(Case, Worded):
     opinion = models.ForeignKey(Opinion, models.PROTECT, null=True, blank=True, related_name="items")
     remark = models.ForeignKey(Remark, models.PROTECT, null=True, blank=True, related_name="items")
     written = models.ForeignKey(VoterRemark, models.SET_NULL, null=True, blank=True, related_name="items")
-    point = models.TextField(blank=True, default="", db_default="")  # or these words of a review's letter
-    # the suggestion drafted from it, if the deputy cannot fix it alone
+    point = models.TextField(blank=True, default="", db_default="")  # or else a point quoted from a review's letter
+    # The suggestion that was drafted from the item, if the deputy cannot solve the problem alone.
     taken_up_as = models.ForeignKey(Suggestion, models.PROTECT, null=True, blank=True, related_name="+")
     came_from = models.OneToOneField("self", models.PROTECT, null=True, blank=True, related_name="went_to")
     problem = models.TextField(_("problem"))
     measure = models.TextField(_("measure"), blank=True)
     responsible = models.CharField(_("responsible person"), max_length=60, blank=True)
     due_on = models.DateField(_("due"), null=True, blank=True)
-    is_proposal = models.BooleanField(default=False, db_default=False)  # the deputy's, and not approved yet
-    # the office listed it itself, so an approval is only of a deadline. Not known of items approved before 0.6.0
+    # the deputy proposed the item, and it is not approved yet
+    is_proposal = models.BooleanField(default=False, db_default=False)
+    # The office added the item itself, so only its deadline needs approval. Unknown for items approved before 0.6.0.
     is_of_office = models.BooleanField(default=False, db_default=False)
-    # a deadline that awaits approval. It is also `due_on` as long as no other one was approved
+    # A deadline that awaits approval. Until some deadline has been approved, `due_on` has the same value.
     proposed_due_on = models.DateField(null=True, blank=True)
     state = models.CharField(max_length=12, choices=ItemState, default=ItemState.OPEN)
     escalated_at = models.DateTimeField(null=True, blank=True)
-    # signed off, discontinued or carried over after the year was sealed: the bundle lists it as open
+    # The item was signed off, discontinued or carried over after sealing, so the bundle lists it as open.
     after_sealing = models.BooleanField(default=False, db_default=False)
-    # 0.5.0 counted it as finished once it had a measure, and the office has not said yet whether it is
+    # Release 0.5.0 counted the item as finished once it had a measure. The office has yet to say whether it is.
     is_unconfirmed = models.BooleanField(default=False, db_default=False)
     lock_version = models.PositiveIntegerField(default=0)
 
@@ -95,12 +103,12 @@ class Item(Case, Worded):
 
     @property
     def deadline(self) -> Deadline:
-        """The measure names the day; each change of it is a step."""
+        """Return the deadline, which runs from the item's creation to `due_on`."""
         return Deadline(timezone.localdate(self.made_at), self.due_on)
 
     @property
     def is_escalated(self) -> bool:
-        """Whether it was escalated and still waits for the deputy."""
+        """Return whether the item was escalated and still waits for the deputy."""
         return self.escalated_at is not None and self.state in WITH_THE_DEPUTY
 
     @property
@@ -113,37 +121,37 @@ class Item(Case, Worded):
 
     @cached_property
     def needs_sign_off(self) -> bool:
-        """Whether its plan has the work confirmed. It costs no query on rows of `with_disputes`."""
+        """Return whether the plan requires finished work to be signed off. `queries.with_disputes` preloads it."""
         return rules_of(self.assessment.plan).sign_off
 
     @property
     def is_measured(self) -> bool:
-        """Whether it meets a scheme that asks only for a measure. The stage may be over, but the item is open."""
+        """Return whether the item has a measure and its plan requires no more. The item itself is still open."""
         return self.state == ItemState.UNDER_WAY and not self.needs_sign_off
 
     @property
     def is_open(self) -> bool:
-        """Whether nobody has said yet that it is done or dropped. `queries.OPEN` asks the database the same."""
+        """Return whether the item is neither done nor dropped. `queries.OPEN` is the same test for a query."""
         return self.state not in DONE
 
     @property
     def is_outstanding(self) -> bool:
-        """Whether it is open, or a voter awaits an answer about it."""
+        """Return whether the item is open, or a voter's dispute about it awaits a ruling."""
         return self.is_open or self.awaits_ruling
 
     @property
     def has_typed_source(self) -> bool:
-        """Whether `source` is only what somebody chose, and follows from no opinion, point or earlier item."""
+        """Return whether `source` was chosen by hand, because the item has no linked origin."""
         return not (self.opinion_id or self.remark_id or self.written_id or self.point or self.came_from_id)
 
     @property
     def holds_up_list(self) -> bool:
-        """Whether the scheme still asks something of it, or a voter awaits an answer."""
+        """Return whether the item blocks closing the list: the plan requires more, or a dispute awaits a ruling."""
         return (self.is_open and not self.is_measured) or self.awaits_ruling
 
     @property
     def is_owed(self) -> bool:
-        """Whether its deadline still runs: it stops when the work is reported as done."""
+        """Return whether the item's deadline is still running. It stops when the work is reported as done."""
         return self.state in WITH_THE_DEPUTY and not self.is_unconfirmed
 
     @property
@@ -158,12 +166,12 @@ class Item(Case, Worded):
 
     @cached_property
     def awaits_ruling(self) -> bool:
-        """Like `is_disputed`, it costs no query on rows of `queries.with_disputes`."""
+        """Return whether a voter's dispute awaits the office's ruling. `queries.with_disputes` preloads it."""
         return self.disputes.filter(state=DisputeState.WAITING).exists()
 
     @cached_property
     def is_disputed(self) -> bool:
-        """Signed off, while a voter maintains that it is not resolved."""
+        """Return whether the item is signed off although a voter maintains that it is not resolved."""
         return self.state == ItemState.CLOSED and self.disputes.filter(state__in=MAINTAINED).exists()
 
 
@@ -173,7 +181,7 @@ class StandingDecisions(models.Manager["Decision"]):
 
 
 class Decision(Worded):
-    """A problem that gets no item of its own, in the office's words. It names its origin as an item does."""
+    """The office's decision that a problem gets no item of its own. It links to its origin in the way `Item` does."""
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="problem_decisions")
     opinion = models.ForeignKey(Opinion, models.PROTECT, null=True, blank=True, related_name="+")
@@ -184,10 +192,11 @@ class Decision(Worded):
     outcome = models.CharField(max_length=12, choices=Outcome)
     part_of = models.ForeignKey(Item, models.CASCADE, null=True, blank=True, related_name="parts")
     reason = models.CharField(max_length=200, blank=True)
-    shares_reason = models.BooleanField(default=False, db_default=False)  # otherwise only the office reads it
+    shares_reason = models.BooleanField(default=False, db_default=False)  # if False, only the office sees the reason
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     decided_at = models.DateTimeField(auto_now_add=True)
-    folded = models.JSONField(null=True, blank=True)  # the item that it took off the list: `actions.folding`
+    # the data of the item that this decision removed; see `actions.folding`
+    folded = models.JSONField(null=True, blank=True)
 
     objects = StandingDecisions()
     stored = models.Manager()  # noqa: DJ012 - a manager too: with the stale ones
@@ -200,21 +209,23 @@ class Decision(Worded):
 
     @property
     def shared_reason(self) -> str:
-        """Return the reason as the deputy, the voter and the papers get it: empty unless the office passed it on."""
+        """Return the reason for the deputy, the voter and the papers, or "" if the office did not share it."""
         return self.reason if self.shares_reason else ""
 
 
 class Dispute(models.Model):
-    """A voter's word that an item is not resolved, and the office's ruling. Only the office reads `note`."""
+    """A voter's claim that an item is not resolved, and the office's ruling. Only the office sees `note`."""
 
     item = models.ForeignKey(Item, models.CASCADE, related_name="disputes")
     opinion = models.ForeignKey(Opinion, models.PROTECT, related_name="+")
     note = models.CharField(max_length=300, blank=True)
     state = models.CharField(max_length=12, choices=DisputeState, default=DisputeState.WAITING)
-    reason = models.CharField(max_length=200, blank=True)  # the voter reads it, and the deputy does not
-    passed_on = models.CharField(max_length=300, blank=True)  # what the deputy reads of the note
-    before_sign_off = models.BooleanField(default=False, db_default=False)  # so it is no objection to one
-    answered_on = models.DateField(null=True, blank=True)  # by the voter; only the office reads it
+    # the reason for the ruling; the voter sees it, and the deputy does not
+    reason = models.CharField(max_length=200, blank=True)
+    passed_on = models.CharField(max_length=300, blank=True)  # the version of `note` that the deputy sees
+    # the claim came before the sign-off, so it does not contest the sign-off
+    before_sign_off = models.BooleanField(default=False, db_default=False)
+    answered_on = models.DateField(null=True, blank=True)  # the day of the voter's answer; only the office sees it
     ruled_on = models.DateField(null=True, blank=True)
     reopening = models.ForeignKey(Step, models.SET_NULL, null=True, blank=True, related_name="+")
 

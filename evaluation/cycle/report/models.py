@@ -13,11 +13,12 @@ from voting.models.packed import StoredText
 
 
 class DutyReport(models.Model):
-    """The duty report (述职报告) of one assessment. Versions are its snapshots."""
+    """The duty report (述职报告) of one assessment. `ReportVersion` holds snapshots of its text."""
 
     assessment = models.OneToOneField(Assessment, models.PROTECT, related_name="report")
     state = models.CharField(max_length=10, choices=ReportState, default=ReportState.DRAFTING)
-    draft = models.TextField(_("text"), blank=True)  # empty once a version is accepted, which holds the text
+    # emptied when a version is accepted, because that version holds the text
+    draft = models.TextField(_("text"), blank=True)
     lock_version = models.PositiveIntegerField(default=0)  # optimistic lock, incremented when the text changes
     saved_as = models.CharField(max_length=24, blank=True)  # the browser's ID for the last save
     saved_at = models.DateTimeField(null=True, blank=True)
@@ -34,7 +35,7 @@ class DutyReport(models.Model):
 
     @property
     def status(self) -> str:
-        """The state in words. “Being written” is said only where somebody has written here."""
+        """Return the state as text. A report is called “being written” only once somebody has saved it here."""
         if self.assessment.participation != Participation.ACTIVE and self.state != ReportState.ACCEPTED:
             return self.assessment.get_participation_display()
         if self.state == ReportState.DRAFTING and Stage.DRAFTING in self.assessment.plan.on_paper:
@@ -45,7 +46,7 @@ class DutyReport(models.Model):
 
     @property
     def text(self) -> str:
-        """The accepted text, or the one that is being written."""
+        """Return the accepted text, or else the draft."""
         return self.accepted.text if self.accepted else self.draft
 
     @text.setter
@@ -54,12 +55,13 @@ class DutyReport(models.Model):
 
 
 class ReportOriginal(models.Model):
-    """The file in which a report arrived, byte for byte. It is never opened outside the sandbox."""
+    """The uploaded file of a report, stored unchanged. It is never opened outside the sandbox."""
 
     report = models.ForeignKey(DutyReport, models.PROTECT, related_name="originals")
     name = models.CharField(max_length=120)
     file = models.FileField(upload_to="reports/%Y")
-    is_added = models.BooleanField(default=False)  # after the submission: the text was not drawn from it
+    # attached after the submission, so the text was not extracted from it
+    is_added = models.BooleanField(default=False)
 
     class Meta:
         ordering = ["pk"]
@@ -78,8 +80,8 @@ class ReportVersion(StoredText):
     saved_at = models.DateTimeField(default=timezone.now)
     saved_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     submitted = models.BooleanField(default=False)
-    file_name = models.CharField(max_length=120, blank=True)  # when it came as a file
-    # a later version with the same text has the same one
+    file_name = models.CharField(max_length=120, blank=True)  # set if the text came from a file
+    # Later versions with the same text share the same original.
     original = models.ForeignKey(ReportOriginal, models.SET_NULL, null=True, blank=True, related_name="versions")
     covered = models.JSONField(default=list)  # `order` of each content item that was ticked
     on_paper = models.BooleanField(default=False, db_default=False)  # submitted on paper only: there is no text
@@ -94,7 +96,7 @@ class ReportVersion(StoredText):
 
     @property
     def ticked_by_deputy(self) -> list[int]:
-        """`covered`, unless the office submitted the report: then the deputy ticked nothing."""
+        """Return the content items that the deputy ticked. The list is empty if the office submitted the report."""
         own = self.report.assessment.subject.is_reader(self.saved_by)
         return list(self.covered) if own else []
 
@@ -107,7 +109,7 @@ class PassageRemark(models.Model):
     text = models.CharField(max_length=500)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
     made_at = models.DateTimeField(auto_now_add=True)
-    resolved_at = models.DateTimeField(null=True, blank=True)  # the deputy has dealt with it
+    resolved_at = models.DateTimeField(null=True, blank=True)  # when the deputy marked the comment as dealt with
 
     class Meta:
         ordering = ["pk"]
@@ -149,12 +151,12 @@ class ReportBatch(models.Model):
 
     @property
     def job_key(self) -> str:
-        """The key of the job that reads the files."""
+        """Return the key of the background job that reads the files."""
         return f"report.batch:{self.pk}:{self.made_at:%y%m%d%H%M%S}"
 
 
 class ReportFile(models.Model):
-    """A file in a batch. `data` becomes the report's original."""
+    """A file in a batch. Once it is assigned to a deputy, `data` is stored as the report's `ReportOriginal`."""
 
     batch = models.ForeignKey(ReportBatch, models.CASCADE, related_name="files")
     name = models.CharField(max_length=120)
@@ -170,5 +172,5 @@ class ReportFile(models.Model):
         return self.name
 
     def content(self) -> bytes:
-        """Read for each use, so that a batch is never in memory as a whole."""
+        """Return the file's bytes. They are fetched on each call, so that a whole batch is never in memory."""
         return bytes(ReportFile.objects.values_list("data", flat=True).get(pk=self.pk))

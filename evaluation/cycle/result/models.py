@@ -26,15 +26,16 @@ TO_BE_READ = (RemarkState.UNREAD, RemarkState.QUARANTINED)
 
 
 class VoterRemark(models.Model):
-    """A sentence that a voter wrote on the ballot (票面意见). No column, nor the row order, reveals the voter."""
+    """A comment that a voter wrote on the ballot (票面意见). Neither a column nor the row order reveals the voter."""
 
     assessment = models.ForeignKey(Assessment, models.CASCADE, related_name="voter_remarks")
-    text = models.CharField(max_length=300)  # as it is passed on
-    original = models.CharField(max_length=300, blank=True, default="", db_default="")  # if the office changed `text`
+    text = models.CharField(max_length=300)  # the wording that is passed on
+    # the voter's wording, if the office changed `text`
+    original = models.CharField(max_length=300, blank=True, default="", db_default="")
     state = models.CharField(max_length=12, choices=RemarkState)
     state_reason = models.CharField(max_length=200, blank=True, default="", db_default="")
     is_problem = models.BooleanField(default=False)
-    is_praise = models.BooleanField(null=True, blank=True)  # None: nobody has said that it is praise, or none
+    is_praise = models.BooleanField(null=True, blank=True)  # None if nobody has decided whether it is praise
 
     class Meta:
         ordering = ["pk"]
@@ -44,20 +45,20 @@ class VoterRemark(models.Model):
 
     @property
     def own_words(self) -> str:
-        """For the office alone."""
+        """Return the voter's original wording, which only the office may see."""
         return self.original or self.text
 
 
 class Publication(models.Model):
-    """Results were published after the meeting (会后公布)."""
+    """A record that results were published after the meeting (会后公布)."""
 
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="publications")
     day = models.DateField()
-    way = models.CharField(max_length=100)  # where or how
+    way = models.CharField(max_length=100)  # where or how they were published
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     entered_at = models.DateTimeField(auto_now_add=True)
-    number = models.PositiveSmallIntegerField(default=1, db_default=1)  # of its bulletin, among those of the plan
-    # the keys of those whose results it gave; `results` loses one that is corrected afterwards
+    number = models.PositiveSmallIntegerField(default=1, db_default=1)  # the number of its bulletin within the plan
+    # The primary keys of the assessments that were published. Unlike `results`, it keeps those corrected later.
     assessments = models.JSONField(default=list, db_default=[])
 
     class Meta:
@@ -79,7 +80,7 @@ class Result(models.Model):
     state = models.CharField(max_length=12, choices=ResultState, default=ResultState.GRADED)
     poll_code = models.CharField(max_length=40)  # the poll whose certified tally this is
     book_digest = models.CharField(max_length=64)
-    # instead of both: the entry of a signed sheet, where the vote was counted by hand
+    # A vote that was counted by hand has this recorded tally instead of `poll_code` and `book_digest`.
     tally = models.ForeignKey(RecordedTally, models.PROTECT, null=True, blank=True, related_name="results")
     round_number = models.PositiveSmallIntegerField(default=1)
     due = models.PositiveIntegerField()
@@ -90,18 +91,20 @@ class Result(models.Model):
     invalid = models.PositiveIntegerField()
     by_paper = models.PositiveIntegerField(default=0)
     by_phone = models.PositiveIntegerField(default=0)
-    base = models.PositiveIntegerField(default=0)  # what the percentages are a share of, in ballots or people
+    base = models.PositiveIntegerField(default=0)  # the denominator of the percentages, in ballots or people
     signed_by = models.CharField(max_length=200, blank=True)  # who certified the count
     abstained = models.PositiveIntegerField(default=0)
     invalid_rows = models.PositiveIntegerField(default=0)
     grade = models.CharField(max_length=20, blank=True)  # empty when the plan has no grading rule
     rule_text = models.TextField(blank=True)  # the rule and its base in words, as applied
-    warnings = models.TextField(blank=True)  # what the plan says beside such votes; nothing follows by itself
+    warnings = models.TextField(blank=True)  # the plan's warnings for such a result; they trigger nothing
     standing_json = models.JSONField(null=True, blank=True)  # see `standing`
-    counts_used = models.TextField(blank=True, default="", db_default="")  # `JointCount.sources`
+    # the polls and tallies behind it: `JointCount.sources`
+    counts_used = models.TextField(blank=True, default="", db_default="")
     made_at = models.DateTimeField(auto_now_add=True)
-    notified_at = models.DateTimeField(null=True, blank=True)  # announced or fed back
-    # when that was entered, if later; or when the deputy was told of a correction. The time to object runs from it
+    notified_at = models.DateTimeField(null=True, blank=True)  # when the deputy was told, at the meeting or afterwards
+    # When the telling was entered, if that was later, or when the deputy was told of a correction. The time to object
+    # runs from this moment.
     notified_entered_at = models.DateTimeField(null=True, blank=True)
     notified_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
     acknowledged_at = models.DateTimeField(null=True, blank=True)
@@ -116,12 +119,15 @@ class Result(models.Model):
 
     @property
     def standing(self) -> Standing | None:
-        """Criteria, score, rank and seat; None for one plain grade. `grades` are then the votes that decide, if any."""
+        """Return the subject's criteria, score, rank and seat, or None if the ballot has only one plain grade.
+
+        With a standing, `grades` holds the votes that decide the result, if there are any.
+        """
         return Standing.of(self.standing_json) if self.standing_json else None
 
     @property
     def summary(self) -> str:
-        """The result in a few words; empty where only the votes for plain grades are reported."""
+        """Return the result in a few words, or "" if the plan reports only the votes and gives no grade."""
         return headline(standing) if (standing := self.standing) else glossed(self.grade)
 
     @property
@@ -130,11 +136,11 @@ class Result(models.Model):
 
 
 class Handover(models.Model):
-    """A feedback letter reached the deputy. What is passed on afterwards goes into a further one."""
+    """A record that a feedback letter reached the deputy. Opinions passed on later go into a further letter."""
 
     result = models.ForeignKey(Result, models.CASCADE, related_name="handovers")
     day = models.DateField()
-    told = models.JSONField(default=list)  # each a `letters.Told`, as it read on that day
+    told = models.JSONField(default=list)  # a list of `letters.Told`, in the wording of that day
     asks_for_plan = models.BooleanField(default=False)
     facts = models.JSONField(default=dict, db_default={})  # see `papers.handed_over`
     entered_at = models.DateTimeField(default=timezone.now, db_default=Now())
@@ -182,16 +188,16 @@ class Objection(models.Model):
 
 
 class Talk(models.Model):
-    """A talk with the deputy about the result (约谈), or the decision to hold none. Read through `talks_visible_to`."""
+    """A talk with the deputy about the result (约谈), or the decision to hold none. Read it by `talks_visible_to`."""
 
     result = models.ForeignKey(Result, models.PROTECT, related_name="talks")
     held = models.BooleanField(default=True)
     day = models.DateField()
-    talked_by = models.CharField(max_length=120)  # or who decided
-    summary = models.TextField()  # or the reason
+    talked_by = models.CharField(max_length=120)  # who held the talk, or who decided against one
+    summary = models.TextField()  # what was said, or why no talk was held
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     entered_at = models.DateTimeField(auto_now_add=True)
-    recording = models.ForeignKey(Recording, models.PROTECT, null=True, blank=True, related_name="+")  # has the scans
+    recording = models.ForeignKey(Recording, models.PROTECT, null=True, blank=True, related_name="+")  # holds the scans
 
     class Meta:
         ordering = ["day", "pk"]
@@ -211,12 +217,12 @@ class Withdrawn(models.TextChoices):
 
 
 class Withdrawal(models.Model):
-    """A meeting or its count was withdrawn. Its results have left their tables, so they count nowhere; see `lines`."""
+    """A record that a meeting or its count was withdrawn. The results are deleted, and `lines` keeps their text."""
 
     meeting = models.ForeignKey("meeting.Meeting", models.PROTECT, related_name="withdrawals")
     what = models.CharField(max_length=10, choices=Withdrawn)
     reason = models.CharField(max_length=300)
-    lines = models.JSONField(default=list)  # what stood on record: [assessment's key or 0, words in Chinese]
+    lines = models.JSONField(default=list)  # pairs of an assessment's primary key (or 0) and a text in Chinese
     at = models.DateTimeField(auto_now_add=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
 

@@ -6,7 +6,7 @@ from evaluation.cycle.review.states import Step
 
 
 class RecordedStep(models.Model):
-    """One step about one subject of a review. Read it through `queries.visible_to`."""
+    """A completed step of a review (工作评议) for one subject. Read these rows through `queries.visible_to`."""
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="review_steps", db_index=False)
     step = models.CharField(max_length=14, choices=Step)

@@ -17,13 +17,15 @@ class Appraisal(models.Model):
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="appraisals")
     year = models.PositiveSmallIntegerField(_("Year"))
-    # null: no term ran in the year, or the appraisal was finalised for the deputies of all its terms together
+    # The term is null if none ran in that year, or if the appraisal was finalised for all the year's terms together.
     term = models.ForeignKey(Term, models.PROTECT, null=True, blank=True, related_name="appraisals")
     check_until = models.DateField(null=True, blank=True)  # set once deputies are asked to check their own rows
-    check_ended_on = models.DateField(null=True, blank=True)  # before `check_until`, because all had answered
-    check_answers = models.CharField(max_length=300, blank=True, default="", db_default="")  # how they did
+    # set if the check ended early because everybody had answered
+    check_ended_on = models.DateField(null=True, blank=True)
+    # the office's note on how the deputies answered
+    check_answers = models.CharField(max_length=300, blank=True, default="", db_default="")
     data = models.JSONField()  # parsed by `schemes.scheme_from`
-    # "unreported": mandate ID → how the office counts a missed report
+    # The key "unreported" maps a mandate's ID to how the office counts that deputy's missed report.
     decisions = models.JSONField(default=dict, db_default={}, blank=True)
     state = models.CharField(max_length=10, choices=AppraisalState, default=AppraisalState.OPEN)
     worked_out_at = models.DateTimeField(null=True)  # when the rows were last calculated
@@ -75,17 +77,20 @@ class DeputyAppraisal(models.Model):
     appraisal = models.ForeignKey(Appraisal, models.CASCADE, related_name="deputy_appraisals")
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="+")
     scores = models.JSONField(default=dict)  # source → points
-    total = models.DecimalField(max_digits=6, decimal_places=2, null=True)  # None: a source is missing
+    total = models.DecimalField(max_digits=6, decimal_places=2, null=True)  # None if the score from a source is missing
     band = models.CharField(max_length=20, blank=True)
     is_poor = models.BooleanField(default=False)
     talk = models.BooleanField(default=False)
-    veto = models.CharField(max_length=200, blank=True, default="", db_default="")  # the lines of the points table
-    exempt = models.CharField(max_length=200, blank=True, default="", db_default="")  # why there is no band
-    averaged = models.BooleanField(default=False, db_default=False)  # no turn to report: the others' average is used
+    # the titles of the points table's veto lines that apply
+    veto = models.CharField(max_length=200, blank=True, default="", db_default="")
+    exempt = models.CharField(max_length=200, blank=True, default="", db_default="")  # why the deputy is not appraised
+    # the deputy was not due to report, so the others' average is used
+    averaged = models.BooleanField(default=False, db_default=False)
     rank = models.PositiveIntegerField(null=True, blank=True)  # only if the scheme has ranks
     unreported = models.CharField(max_length=10, choices=Unreported, blank=True, default="", db_default="")
-    honour = models.CharField(max_length=10, choices=Honour, blank=True, default="", db_default="")  # under a quota
-    # as deputies were last asked to check them; the band is null for a row that came later
+    # set if the scheme has a quota of honours
+    honour = models.CharField(max_length=10, choices=Honour, blank=True, default="", db_default="")
+    # The total and band that the deputy was last asked to check. The band is null for a row added after that.
     checked_total = models.DecimalField(max_digits=6, decimal_places=2, null=True, blank=True)
     checked_band = models.CharField(max_length=20, null=True, blank=True)  # noqa: DJ001 - empty is a band that is missing
 
@@ -133,14 +138,14 @@ class AppraisalObjection(models.Model):
 
 
 class Reopening(models.Model):
-    """A final appraisal was opened again. What had been final is kept here."""
+    """A record that a final appraisal was reopened. It keeps the results that had been final."""
 
     appraisal = models.ForeignKey(Appraisal, models.PROTECT, related_name="reopenings")
     reason = models.CharField(max_length=300)
     made_at = models.DateTimeField(auto_now_add=True)
     made_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
     finalised_at = models.DateTimeField(null=True)
-    results = models.JSONField()  # mandate ID → [total, band], then any honour
+    results = models.JSONField()  # mandate ID → [total, band], with the honour as a third item if there is one
 
     class Meta:
         ordering = ["pk"]
@@ -168,18 +173,18 @@ class YearOutcome(models.Model):
 
 
 class Commendation(models.Model):
-    """The deputies whom a meeting chose as outstanding (优秀代表) in a year: one list for plan and appraisal."""
+    """The deputies chosen as outstanding (优秀代表) in a year. The plan and the appraisal share this one list."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="commendations")
     year = models.PositiveSmallIntegerField(_("Year"))
     term = models.ForeignKey(
         Term, models.PROTECT, null=True, blank=True, related_name="commendations"
-    )  # as `Appraisal`
+    )  # null in the same cases as `Appraisal.term`
     mandates = models.ManyToManyField(Mandate, related_name="commendations")
-    # 县人大常委会主任会议. Empty for the list that a final appraisal of release 0.6.0 or earlier made by its rule
+    # The deciding body, such as 县人大常委会主任会议. It is empty if release 0.6.0 or earlier made the list by a rule.
     decided_by = models.CharField(max_length=80, blank=True)
     decided_on = models.DateField()
-    corrected_letters = models.ManyToManyField(Letter, related_name="+")  # issued before the list was changed
+    corrected_letters = models.ManyToManyField(Letter, related_name="+")  # letters issued before the list was changed
 
     class Meta:
         ordering = ["year", "pk"]
@@ -194,7 +199,8 @@ class FileKit(models.Model):
 
     congress = models.OneToOneField(Congress, models.PROTECT, related_name="file_kit")
     file = models.FileField(upload_to="kits/%Y")
-    term_number = models.PositiveSmallIntegerField(null=True, blank=True)  # null: the term that ran when it was made
+    # null means the term that was current when the kit was made
+    term_number = models.PositiveSmallIntegerField(null=True, blank=True)
     made_at = models.DateTimeField(auto_now=True)
     made_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
 

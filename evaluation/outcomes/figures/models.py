@@ -40,7 +40,7 @@ class StatedFigures(models.Model):
 
 
 class GivenTable(models.Model):
-    """One time that the office issued a term's table or handed it over. The archive keeps the paper."""
+    """A record that the office issued or handed over a term's table (届内履职一览表). The archive keeps the paper."""
 
     term = models.ForeignKey(Term, models.PROTECT, related_name="given_tables")
     entered_at = models.DateTimeField(auto_now_add=True)
@@ -53,5 +53,5 @@ class GivenTable(models.Model):
 
     @property
     def reference(self) -> str:
-        """Return what follows the kind in the key of its paper."""
+        """Return the part of the paper's catalogue key that follows its kind."""
         return f"{self.term.number}-{self.pk}"

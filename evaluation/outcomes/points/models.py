@@ -78,8 +78,10 @@ class YearScore(models.Model):
     points = models.DecimalField(max_digits=8, decimal_places=2)
     band = models.CharField(max_length=20, blank=True)
     talk = models.CharField(max_length=200, blank=True)  # titles of the lines that call for a reminder talk
-    veto = models.CharField(max_length=200, blank=True, default="", db_default="")  # those of them that are vetoes
-    uncounted = models.PositiveIntegerField(default=0, db_default=0)  # verified records that no line scores
+    # titles of those lines that are also vetoes
+    veto = models.CharField(max_length=200, blank=True, default="", db_default="")
+    # the number of verified records that no line of the table scores
+    uncounted = models.PositiveIntegerField(default=0, db_default=0)
 
     class Meta:
         ordering = ["pk"]
@@ -91,7 +93,7 @@ class YearScore(models.Model):
 
 
 class YearCount(models.Model):
-    """When a congress's year was last counted, and how its sources stood then (`freshness.sources_of`)."""
+    """When a congress's points for a year were last counted, and a fingerprint of the data (`freshness.sources_of`)."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     year = models.PositiveSmallIntegerField()
@@ -107,9 +109,10 @@ class YearCount(models.Model):
 
 
 class MeetingsOnlyYear(models.Model):
-    """A year in which only the reports made at a meeting here earn points.
+    """A year in which only reports made at a meeting recorded in this product earn points.
 
-    It was counted before imported and returned reports earned any, and its points must not change by an upgrade.
+    The year was counted before imported reports and those in lower offices' returns earned points. This row keeps an
+    upgrade from changing its totals.
     """
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+", db_index=False)
@@ -124,13 +127,13 @@ class MeetingsOnlyYear(models.Model):
 
 
 class LedgerImport(models.Model):
-    """A ledger or a list of opening balances on its way into the duty records, and afterwards, to be undone."""
+    """An import of a ledger or of opening balances into the duty records. The row is kept so that it can be undone."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="ledger_imports")
-    rows = models.JSONField(default=list)  # `entering.LedgerRow`s; emptied once they count
+    rows = models.JSONField(default=list)  # a list of `entering.LedgerRow`; emptied once the rows have been entered
     years = models.JSONField(default=list)
     by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")  # null in older rows
-    replaces = models.JSONField(null=True, blank=True)  # `entering.Replaced`, of a corrected ledger
+    replaces = models.JSONField(null=True, blank=True)  # for a corrected ledger: an `entering.Replaced`
     counts_since = models.DateTimeField(null=True, blank=True)
     undone_at = models.DateTimeField(null=True, blank=True)
 
@@ -142,24 +145,29 @@ class LedgerImport(models.Model):
 
     @property
     def source(self) -> str:
-        """How the `source` of its duty records begins."""
+        """Return the prefix of `Record.source` in the duty records that this import created."""
         return f"ledger:{self.pk}:"
 
 
 class SourceChoice(models.Model):
-    """What counts of one item, for the deputies and the period that a ledger covers. The latest choice prevails."""
+    """The office's choice of whether a ledger or the duty records count for one line of the points table.
+
+    It applies to the deputies and the period that the ledger covers. Where choices overlap, the latest one applies.
+    """
 
     ledger = models.ForeignKey(LedgerImport, models.CASCADE, related_name="choices")
-    table = models.ForeignKey(PointsTable, models.PROTECT, related_name="+")  # says which work belongs to the line
+    # the table that defines which work belongs to the line
+    table = models.ForeignKey(PointsTable, models.PROTECT, related_name="+")
     line = models.CharField(max_length=40)  # `rules.Line.code`
     first_day = models.DateField()
-    last_day = models.DateField()  # of the same year
+    last_day = models.DateField()  # in the same year as `first_day`
     mandates = models.JSONField(default=list)  # the IDs of all mandates of the ledger's deputies
     source = models.CharField(max_length=10, choices=Source, default=Source.NOT_ASKED)
-    # `Fact.key` → whether it counts beside the ledger: of approved claims, or of the records that the upgrade found
+    # `Fact.key` → whether that fact counts in addition to the ledger. The facts are approved claims, or records that
+    # existed at the upgrade.
     claims = models.JSONField(default=dict)
-    is_replaced = models.BooleanField(default=False)  # by a corrected ledger
-    is_asking = models.BooleanField(default=False)  # whether a record waits for an answer, as last counted
+    is_replaced = models.BooleanField(default=False)  # a corrected ledger has replaced this one
+    is_asking = models.BooleanField(default=False)  # at the last count, a record was waiting for the office's answer
 
     class Meta:
         ordering = ["pk"]
@@ -172,15 +180,16 @@ class SourceChoice(models.Model):
 
 
 class CarriedCount(models.Model):
-    """How much of a fact counted with 0.6.0 or earlier, which matched a ledger's rows with records by itself.
+    """How much of a fact counted in release 0.6.0 or earlier, which matched ledger rows with records automatically.
 
-    It holds for as long as that `row` stands and the office has chosen no source. Only the upgrade writes these.
+    It applies as long as `row` still counts and the office has made no `SourceChoice`. Only the upgrade writes these.
     """
 
     row = models.ForeignKey(Record, models.CASCADE, related_name="+")
-    key = models.CharField(max_length=60)  # `Fact.key` of the row, or of what took over the row's score
-    quantity = models.DecimalField(max_digits=8, decimal_places=2, null=True, blank=True)  # null: as recorded
-    points = models.DecimalField(max_digits=8, decimal_places=2, null=True, blank=True)  # null: by the table
+    key = models.CharField(max_length=60)  # the `Fact.key` of the row, or of the fact that took over its score
+    # null: use the recorded quantity
+    quantity = models.DecimalField(max_digits=8, decimal_places=2, null=True, blank=True)
+    points = models.DecimalField(max_digits=8, decimal_places=2, null=True, blank=True)  # null: use the points table
 
     class Meta:
         ordering = ["pk"]

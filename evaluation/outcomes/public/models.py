@@ -31,7 +31,7 @@ class Profile(models.Model):
     photo = models.FileField(_("Photo"), upload_to="public/%Y", blank=True)
     words = models.CharField(_("About me"), max_length=300, blank=True)
     shows_post = models.BooleanField(_("Show my employer and job title"), default=False)
-    # given for this purpose; the number on the roster is never shown
+    # The deputy gives this number for publication. The number on the roster is never shown.
     phone = models.CharField(_("Phone number for voters"), max_length=30, blank=True, default="", db_default="")
     agreed_on = models.DateField()
     agreed_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")  # the deputy, or the office for them
@@ -69,7 +69,7 @@ class Article(models.Model):
 
 
 class Picture(models.Model):
-    """A photo in an article. The text places it by its number (`articles`)."""
+    """A photo in an article. The article's text places it by its number; see `articles.py`."""
 
     article = models.ForeignKey(Article, models.CASCADE, related_name="pictures", db_index=False)
     number = models.PositiveSmallIntegerField()
@@ -92,9 +92,9 @@ class Approval(models.Model):
     seen_turn = models.PositiveSmallIntegerField()  # replies up to this turn were in the preview
     turn = models.PositiveSmallIntegerField(default=0)  # replies up to this turn are public
     last_promise = models.PositiveBigIntegerField(default=0)  # promises up to this ID are public
-    title = models.CharField(max_length=300, blank=True)  # as the public reads, searches and sorts it
-    hidden = models.TextField(blank=True)  # passages that are masked in public, one a line
-    # Null for what was public before suggestions needed approval.
+    title = models.CharField(max_length=300, blank=True)  # the title that the public sees, searches and sorts by
+    hidden = models.TextField(blank=True)  # the passages that are masked in public, one on each line
+    # Null for suggestions that were already public before approval was required.
     by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
     decided_at = models.DateTimeField(auto_now=True)
 
@@ -105,5 +105,5 @@ class Approval(models.Model):
         return self.title
 
     def shown(self, text: str) -> str:
-        """A text of this suggestion as the public reads it."""
+        """Return the text with the hidden passages masked, as the public sees it."""
         return masked(text, self.hidden.splitlines())

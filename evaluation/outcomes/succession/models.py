@@ -6,25 +6,29 @@ from evaluation.outcomes.succession.states import UNDER_WAY, ExitState
 
 
 class GroundList(models.Model):
-    """How an office's list of grounds (退出清单) differs from the one that comes with the product."""
+    """An office's changes to the built-in list of grounds for leaving office (退出清单)."""
 
     congress = models.OneToOneField(Congress, models.PROTECT, related_name="+")
-    unused = models.JSONField(default=list)  # keys
-    own = models.JSONField(default=list)  # the fields of `grounds.Ground`
-    poor_years = models.PositiveSmallIntegerField(null=True, blank=True)  # None: as in the appraisal's rules
+    unused = models.JSONField(default=list)  # the keys of the built-in grounds that the office does not use
+    own = models.JSONField(default=list)  # the office's own grounds, each with the fields of `grounds.Ground`
+    # None: use the number in the appraisal's rules
+    poor_years = models.PositiveSmallIntegerField(null=True, blank=True)
 
     def __str__(self) -> str:
         return str(self.congress)
 
 
 class ExitCase(models.Model):
-    """From a ground to a talk (约谈), and perhaps to the end of the mandate. Read through `queries.visible_to`."""
+    """A case about whether a deputy should leave office. Read these rows through `queries.visible_to`.
+
+    It begins with a ground, leads to a talk (约谈), and may end the mandate.
+    """
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="+")
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="exit_cases")
-    grounds = models.JSONField()  # text, source and evidence of each, as they stood when the case was opened
-    marks = models.JSONField(default=list)  # of the flags that this case answers
+    grounds = models.JSONField()  # each ground's text, source and evidence at the time when the case was opened
+    marks = models.JSONField(default=list)  # the `mark` of each flag (`flags.py`) that this case deals with
     details = models.CharField(max_length=500, blank=True)
     ends_by_law = models.BooleanField(default=False, db_default=False)  # a ground is one of `grounds.BY_LAW`
     state = models.CharField(max_length=10, choices=ExitState, default=ExitState.OPEN)
@@ -38,11 +42,11 @@ class ExitCase(models.Model):
         ]
 
     def __str__(self) -> str:
-        return self.code  # no name: the audit log has more readers than the case
+        return self.code  # not the deputy's name: more people can read the audit log than the case
 
 
 class ExitStep(models.Model):
-    """One thing that happened in an exit case. Its scans are those of its recordings."""
+    """One event in an exit case. Scans are attached to the step's recordings."""
 
     case = models.ForeignKey(ExitCase, models.CASCADE, related_name="steps")
     kind = models.CharField(max_length=10, choices=ExitState)
@@ -62,14 +66,15 @@ class ExitStep(models.Model):
 
 
 class ByElection(models.Model):
-    """补选: who took a seat that fell vacant during a term."""
+    """A by-election (补选), which fills a seat that fell vacant during a term."""
 
     code = CodeField()
     vacancy = models.OneToOneField(Mandate, models.PROTECT, related_name="filled_by")
     successor = models.OneToOneField(Mandate, models.PROTECT, related_name="by_election")
     elected_on = models.DateField()
-    made_mandate = models.BooleanField()  # False: the successor was on the roster already
-    former_start = models.DateField(null=True, blank=True)  # what the roster said then
+    made_mandate = models.BooleanField()  # False if the successor was already on the roster
+    # that mandate's start date before the by-election was entered
+    former_start = models.DateField(null=True, blank=True)
 
     class Meta:
         ordering = ["-elected_on", "-pk"]

@@ -86,7 +86,7 @@ class Attendance(models.Model):
     presence = models.CharField(_("Present"), max_length=8, choices=Presence, default=Presence.UNKNOWN, blank=True)
     spoke = models.BooleanField(_("Spoke"), default=False)
     objection = models.CharField(_("Objection"), max_length=200, blank=True)  # cleared when the organiser replies
-    # The person held no seat on the activity's day. The row counts nowhere, and returns if that day is corrected.
+    # The person held no seat on the activity's day. The row is ignored, but counts again if the dates are corrected.
     unseated = models.BooleanField(default=False, db_default=False)
 
     objects = ListedAttendances()
@@ -115,7 +115,8 @@ class DutyYear(models.Model):
     came = models.PositiveSmallIntegerField(_("Attended"), default=0)
     excused = models.PositiveSmallIntegerField(_("On leave"), default=0)
     spoke = models.PositiveSmallIntegerField(_("Spoke"), default=0)
-    half_days = models.PositiveSmallIntegerField(_("Half days"), default=0)  # invited or not
+    # includes activities attended without an invitation
+    half_days = models.PositiveSmallIntegerField(_("Half days"), default=0)
 
     class Meta:
         ordering = ["pk"]
@@ -142,7 +143,7 @@ class DutyRules(models.Model):
 
 
 class Month(models.Model):
-    """Groups a congress's duty records for the month-end check."""
+    """A month of a congress's duty records, which are checked together at its end."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="duty_months")
     first_day = models.DateField()
@@ -156,7 +157,7 @@ class Month(models.Model):
 
     @property
     def code(self) -> str:
-        """The month as it appears in URLs: 2026-11."""
+        """Return the month as it appears in URLs, such as 2026-11."""
         return f"{self.first_day:%Y-%m}"
 
 
@@ -176,14 +177,14 @@ class Record(models.Model):
     source = models.CharField(max_length=60, null=True, unique=True)  # noqa: DJ001 - key set by the source app, if any
     state = models.CharField(max_length=12, choices=RecordState, default=RecordState.CLAIMED)
     made_at = models.DateTimeField(auto_now_add=True)
-    # What a points ledger says beyond the kind: the code of an item that the kind does not lead to, a role or level,
-    # and a quantity that is no whole number, or the points of an opening balance.
+    # These fields hold extra data from a points ledger. `item` is the code of a line that `kind` does not imply, `role`
+    # is a role or level, and `amount` is a fractional quantity or the points of an opening balance.
     item = models.CharField(max_length=40, blank=True, default="", db_default="")
     role = models.CharField(max_length=20, blank=True, default="", db_default="")
     amount = models.DecimalField(max_digits=8, decimal_places=2, null=True, blank=True)
-    # The score that the office checked in its own ledger, where it chose that this counts in place of the table's.
+    # The score in the office's own ledger, if the office chose that it counts instead of the points table's score.
     checked_points = models.DecimalField(max_digits=8, decimal_places=2, null=True, blank=True)
-    # What the deputy thinks that it is worth (自评分). The checkers see it; it never counts.
+    # The deputy's own estimate of the points (自评分). The checkers see it, but it never counts.
     own_points = models.DecimalField(_("Own score"), max_digits=8, decimal_places=2, null=True, blank=True)
 
     class Meta:

@@ -43,7 +43,7 @@ class TextWords(SearchText):
 
 
 class Article(models.Model):
-    """An article (第十五条), or a piece of a text that has none."""
+    """An article of a law (第十五条), or a passage of a text that has no articles."""
 
     text = models.ForeignKey(Text, models.CASCADE, related_name="articles")
     order = models.PositiveSmallIntegerField()
@@ -60,7 +60,7 @@ class Article(models.Model):
 
 
 class Reading(models.Model):
-    """Records that a deputy has read a text."""
+    """A record that a deputy has read a text."""
 
     text = models.ForeignKey(Text, models.CASCADE, related_name="readings")
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="readings")

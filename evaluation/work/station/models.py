@@ -92,7 +92,7 @@ class Concern(Case):
 
     @property
     def who_replies(self) -> str:
-        """Return the present name of the unit that it was passed to, or the outside body's."""
+        """Return the current name of the department or outside body that the concern was passed to."""
         return self.department.name if self.department else self.passed_to
 
 

@@ -8,7 +8,7 @@ from evaluation.base.core.rule_books import RulesVersion
 from evaluation.base.roster.models import Department, DeputyGroup, Mandate, Membership, Term
 from evaluation.work.suggestion.states import Kind, Satisfaction, State, Supervision
 
-# Of replies: the category says that work goes on, and the imported overview gave no day to follow up.
+# Selects imported replies whose category says that work continues, but which give no date to follow up.
 GOES_ON = Q(promised_on=None, is_done=False, class_words__regex="正在(着手)?解决|(已经|或者)列入(工作)?计划")
 
 
@@ -41,19 +41,21 @@ class Suggestion(Case):
     clock_from = models.DateField(
         null=True, blank=True
     )  # start of the current deadline: the date of submission, assignment or reply
-    reply_by = models.DateField(null=True, blank=True)  # 办理期限 in the imported list
+    reply_by = models.DateField(null=True, blank=True)  # the deadline (办理期限) in the imported list
     extended_to = models.DateField(_("Extended to"), null=True, blank=True)
     longer_until = models.DateField(_("Requested deadline"), null=True, blank=True)  # a pending extension request
     missed_on = models.DateField(null=True, blank=True)  # a deadline that had passed before more time was asked for
-    assigned_in_turn = models.PositiveSmallIntegerField(default=0, db_default=0)  # `turn` when the lead unit got it
+    # the value of `turn` when the lead unit was assigned
+    assigned_in_turn = models.PositiveSmallIntegerField(default=0, db_default=0)
     listed_units = models.CharField(
         max_length=300, blank=True, default="", db_default=""
-    )  # in the imported list, the lead first
+    )  # the units named in the imported list, with the lead unit first
     turn = models.PositiveSmallIntegerField(default=0)  # the rating round; each reply or kept promise starts one
     merged_into = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="merged", db_index=False
     )
-    supervision = models.CharField(_("Supervised by"), max_length=10, choices=Supervision, blank=True)  # if key
+    # set for a key suggestion
+    supervision = models.CharField(_("Supervised by"), max_length=10, choices=Supervision, blank=True)
     supervisor = models.CharField(_("Supervisor"), max_length=40, blank=True)
     published_on = models.DateField(null=True, blank=True)  # when the reply was published
     lock_version = models.PositiveIntegerField(default=0)
@@ -104,7 +106,10 @@ class Suggestion(Case):
 
     @cached_property
     def is_planned(self) -> bool:
-        """Whether it is `queries.PLANNED_WITHOUT_DAY`, which a list annotates instead."""
+        """Return whether the suggestion is closed but its reply says that work continues, without giving a date.
+
+        Lists annotate this value from `queries.PLANNED_WITHOUT_DAY` instead.
+        """
         return self.state == State.CLOSED and self.replies.filter(GOES_ON, turn=self.turn).exists()
 
 
@@ -115,7 +120,7 @@ class Signer(models.Model):
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="signed_suggestions")
     leads = models.BooleanField(default=False)
     signed_at = models.DateTimeField(null=True, blank=True)
-    # raised a suggestion that was merged into this one: rates its reply, but is no co-signer
+    # This deputy's suggestion was merged into this one. The deputy rates the reply, but is not a co-signer.
     by_merger = models.BooleanField(default=False, db_default=False)
 
     class Meta:
@@ -163,7 +168,7 @@ class Reply(models.Model):
     document_number = models.CharField(_("Document number"), max_length=60, blank=True)  # issued by the unit
     due_on = models.DateField(null=True, blank=True)  # the deadline at the time of the reply
     department = models.ForeignKey(Department, models.PROTECT, null=True, blank=True, related_name="+")
-    is_done = models.BooleanField(default=False, db_default=False)  # it says that the problem has been solved
+    is_done = models.BooleanField(default=False, db_default=False)  # the reply says that the problem has been solved
     promise = models.CharField(max_length=200, blank=True, default="", db_default="")
     promised_on = models.DateField(null=True, blank=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
@@ -178,7 +183,7 @@ class Reply(models.Model):
 
 
 class Rating(models.Model):
-    """One signer's rating of a reply. Handling and result are rated separately; an overview may give only one."""
+    """One signer's rating of a reply. Handling and result are rated separately; an import may give only one."""
 
     signer = models.ForeignKey(Signer, models.CASCADE, related_name="ratings", db_index=False)
     turn = models.PositiveSmallIntegerField()
@@ -201,13 +206,13 @@ class LocalRules(RulesVersion):
 
 
 class Intake(models.Model):
-    """What the office sent with a list of suggestions, until the list is saved. Each member has at most one."""
+    """The options and files uploaded with a list of suggestions, kept until it is saved. A user has at most one."""
 
     by = models.OneToOneField(Membership, models.CASCADE, related_name="+")
     series = models.CharField(max_length=60)
-    raised_on = models.DateField(null=True, blank=True)  # for rows that name no day
-    accepted_on = models.DateField(null=True, blank=True)  # None: each on the day it was raised
-    handed_over_on = models.DateField(null=True, blank=True)  # None: not yet
+    raised_on = models.DateField(null=True, blank=True)  # the default for rows without a date
+    accepted_on = models.DateField(null=True, blank=True)  # None: each was accepted on the day it was raised
+    handed_over_on = models.DateField(null=True, blank=True)  # None: they have not been handed over yet
     made_at = models.DateTimeField(auto_now_add=True)
 
     def __str__(self) -> str:
@@ -219,12 +224,12 @@ class Intake(models.Model):
 
 
 class IntakeFile(models.Model):
-    """A suggestion's own file, and its text once it has been read."""
+    """The uploaded file of one suggestion, and its text once it has been extracted."""
 
     intake = models.ForeignKey(Intake, models.CASCADE, related_name="files")
     name = models.CharField(max_length=200)
     is_read = models.BooleanField(default=False)
-    refusal = models.TextField(blank=True)  # why it has no text
+    refusal = models.TextField(blank=True)  # why no text could be extracted
     text = models.TextField(blank=True)
     data = models.BinaryField()
 

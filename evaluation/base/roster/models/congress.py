@@ -22,11 +22,11 @@ class Congress(models.Model):
         related_name="subordinates",
         verbose_name=_("higher-level congress"),
     )
-    # the office's names on documents; `office.py` has the fallbacks for blanks
+    # These fields name the office on its papers. `roster/office.py` supplies defaults for the blank ones.
     signed_by = models.CharField(_("Signing body"), max_length=10, choices=SigningBody, blank=True)
     seal_name = models.CharField(_("Full name, as on the seal"), max_length=80, blank=True)
     short_name = models.CharField(_("Short name in body text"), max_length=80, blank=True)
-    # 联工委, 代工委, 人大街道工委: named differently everywhere (代表法 art. 12)
+    # The office that does the daily work (代表法 art. 12). Its name varies: 联工委, 代工委, 人大街道工委.
     staff_office = models.CharField(_("Responsible office"), max_length=80, blank=True)
     higher_body = models.CharField(_("Body that you report to"), max_length=80, blank=True, default="", db_default="")
     contact = models.CharField(_("Contact person"), max_length=40, blank=True)
@@ -34,14 +34,15 @@ class Congress(models.Model):
     letter_code = models.CharField(_("Document number prefix"), max_length=20, blank=True)  # 机关代字
     copied_to = models.CharField(_("Default copy recipients"), max_length=200, blank=True)
     fonds_number = models.CharField(_("Fonds number"), max_length=20, blank=True)  # 全宗号
-    # what differs from GB/T 9704-2012 and the usual mastheads; read it through `archive.style.house_style`
+    # The office's departures from the standard layout (GB/T 9704-2012). Read them through `archive.style.house_style`.
     house_style = models.JSONField(default=dict, db_default={}, blank=True)
     name_order = models.CharField(
         _("Order of names"), max_length=10, choices=NameOrder, default=NameOrder.PINYIN, db_default=NameOrder.PINYIN
     )
-    # the names of the optional areas that it has switched on; null: all, as in offices from before there was a choice
+    # The names of the optional areas that are switched on. Null means all, for offices older than this setting.
     areas = models.JSONField(null=True, blank=True)
-    withdrawn_at = models.DateTimeField(null=True, blank=True)  # it was set up by mistake
+    # set when a congress that was created by mistake is withdrawn
+    withdrawn_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
         ordering = ["code"]
@@ -51,7 +52,7 @@ class Congress(models.Model):
 
 
 class Term(models.Model):
-    """One term of a congress (届). It has the office's roster, which may also list deputies of other congresses."""
+    """One term of a congress (届). Its mandates are the office's roster, which may include deputies of other levels."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="terms")
     number = models.PositiveSmallIntegerField(_("number"))
@@ -92,7 +93,7 @@ class OtherTerm(models.Model):
 
 
 class DeputyGroup(models.Model):
-    """A deputies' group (代表小组): at town level it owns its own round (town scheme)."""
+    """A group of deputies (代表小组). Under the town scheme, each group goes through the evaluation separately."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="groups")
     name = models.CharField(_("name"), max_length=60)
@@ -107,7 +108,7 @@ class DeputyGroup(models.Model):
 
 
 class Department(models.Model):
-    """A department or another body that answers deputies' suggestions (承办单位); its people are memberships."""
+    """A department or other body that answers deputies' suggestions (承办单位). Its staff have memberships."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="departments")
     name = models.CharField(_("name"), max_length=60)

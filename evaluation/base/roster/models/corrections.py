@@ -6,7 +6,7 @@ from evaluation.base.roster.models.voters import StandingMember, VoterRep
 
 
 class NameCorrection(models.Model):
-    """A person's name was corrected (更正). A person who is on several lists has one row for all of them."""
+    """A correction (更正) of a person's name. One row covers all the lists that the person is on."""
 
     deputy = models.ForeignKey(Deputy, models.CASCADE, null=True, blank=True, related_name="name_corrections")
     member = models.ForeignKey(StandingMember, models.CASCADE, null=True, blank=True, related_name="name_corrections")

@@ -13,18 +13,19 @@ from evaluation.base.roster.states import LEFT_THAT_YEAR, GroupRole, Level, Sex
 from evaluation.base.roster.stroke_field import StrokesField
 from evaluation.base.table_reader.rows import DETAIL_NAMES
 
-EDITABLE = ("name", *DETAIL_NAMES, "email")  # by hand; no table brings an email address
-# what the composition counts and a new roster may change; another sex or month of birth is a correction
+EDITABLE = ("name", *DETAIL_NAMES, "email")  # the fields that a form can edit; imports never set the email address
+# These details are counted in the statistics on composition, and may differ from term to term. Sex and month of birth
+# are not among them, because a change to those corrects a mistake.
 TERM_DETAILS = ("party", "ethnicity", "education", "category", "township")
 
 
 def detail_in_term(name: str) -> Coalesce:
-    """Return one of `Mandate.details`, for a query of mandates."""
+    """Return a query expression on mandates that equals `Mandate.details[name]`."""
     return Coalesce(KT(f"last_details__{name}"), f"deputy__{name}", output_field=models.CharField())
 
 
 def mark_in_term(path: str = "") -> Coalesce:
-    """Return `Mandate.mark` for a query. `path` leads to the mandate, with its "__"."""
+    """Return a query expression that equals `Mandate.mark`. `path` is the lookup prefix, such as "mandate__"."""
     return Coalesce(f"{path}last_mark", f"{path}deputy__mark")
 
 
@@ -34,7 +35,7 @@ class Deputy(models.Model):
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="deputies")
     name = models.CharField(_("name"), max_length=60)
     sex = models.CharField(_("sex"), max_length=6, choices=Sex, blank=True)
-    # offices write 1973.01: a year and a month, no day
+    # Rosters give only a year and a month, such as 1973.01.
     birth_month = models.CharField(
         _("born"), max_length=7, blank=True, help_text=_("year and month, for example 1973-01")
     )
@@ -46,7 +47,7 @@ class Deputy(models.Model):
     township = models.CharField(_("township"), max_length=60, blank=True)
     phone = models.CharField(_("phone"), max_length=30, blank=True)
     email = models.EmailField(_("email"), blank=True)
-    # distinguishes namesakes within a congress; always shown next to the name
+    # A label, such as a village, that tells apart deputies of the same name. It is always shown beside the name.
     mark = models.CharField(max_length=20, blank=True, editable=False)
     pinyin = models.CharField(max_length=120, blank=True, editable=False)
     strokes = StrokesField()
@@ -65,22 +66,22 @@ class Deputy(models.Model):
 
     @property
     def distinct_name(self) -> str:
-        """张伟, or 张伟（石桥村） where the roster has another 张伟."""
+        """Return the name, with its mark if the roster has a namesake: 张伟 or 张伟（石桥村）."""
         return marked(self.name, self.mark)
 
     @property
     def names(self) -> set[str]:
-        """What a list may call this deputy: the name, with or without the mark."""
+        """Return the names by which a list may refer to this deputy: with and without the mark."""
         return {self.name, self.distinct_name}
 
     @property
     def title_beside_name(self) -> str:
-        """The unit and post, for a line that begins with the distinct name; empty where the name says it already."""
+        """Return the employer and job title to show after `distinct_name`, or "" if the mark already shows them."""
         return "" if self.mark and self.employer_title.startswith(self.mark) else self.employer_title
 
     @property
     def labelled_details(self) -> list[tuple[str, str]]:
-        """Without the name and the employer, which head the deputy's page."""
+        """Return (label, value) pairs for the deputy's page, except the name and employer, which are its heading."""
         columns: list[Any] = [self._meta.get_field(name) for name in EDITABLE if name not in {"name", "employer_title"}]
         values = {column: getattr(self, column.name) for column in columns}
         return [
@@ -90,7 +91,7 @@ class Deputy(models.Model):
 
 
 class Mandate(models.Model):
-    """What a deputy was elected to, on the roster of one of the office's terms. The level decides the procedure."""
+    """A deputy's seat for one term. The level of the seat decides which procedure applies to the deputy."""
 
     deputy = models.ForeignKey(Deputy, models.PROTECT, related_name="mandates")
     term = models.ForeignKey(Term, models.PROTECT, related_name="mandates")
@@ -111,13 +112,15 @@ class Mandate(models.Model):
     started_on = models.DateField(_("start date"), null=True, blank=True)
     ended_on = models.DateField(_("end date"), null=True, blank=True)
     end_reason = models.CharField(_("reason for ending"), max_length=200, blank=True)
-    # on leave: deferred when the year's list is proposed; without a last day until it is taken back
+    # A deputy on leave is deferred when the year's list of reporting deputies is proposed. Leave without a last day
+    # lasts until the office takes it back.
     leave_reason = models.CharField(_("reason for leave"), max_length=200, blank=True)
     leave_until = models.DateField(_("on leave until"), null=True, blank=True)
-    # the deputy's `employer_title` when the term ended; NULL while it runs, and where that was not kept
+    # The deputy's `employer_title` at the end of the term. It is null during the term, or if it was not recorded.
     last_post = models.CharField(max_length=120, null=True, blank=True, editable=False)  # noqa: DJ001 - blank is a value
-    last_details = models.JSONField(null=True, blank=True, editable=False)  # likewise, the deputy's `TERM_DETAILS`
-    # a namesake's mark in a term that has ended, blank if the others came later; NULL: as the deputy's
+    # the deputy's `TERM_DETAILS` at the end of the term
+    last_details = models.JSONField(null=True, blank=True, editable=False)
+    # The deputy's mark in a term that has ended. Blank: there was no namesake yet. Null: use `Deputy.mark`.
     last_mark = models.CharField(max_length=20, null=True, blank=True, editable=False)  # noqa: DJ001 - blank is a value
 
     class Meta:
@@ -141,7 +144,7 @@ class Mandate(models.Model):
 
     @property
     def mark(self) -> str:
-        """Return what told the deputy from namesakes in this term, whatever a later roster says."""
+        """Return the label that told the deputy apart from namesakes in this term, whatever a later roster says."""
         return self.last_mark if self.deputy.mark and self.last_mark is not None else self.deputy.mark
 
     @property
@@ -150,12 +153,12 @@ class Mandate(models.Model):
 
     @property
     def names(self) -> set[str]:
-        """Return what a list may call this deputy: the name alone, or with this term's or today's mark."""
+        """Return the names by which a list may refer to this deputy: plain, or with this term's or today's mark."""
         return {*self.deputy.names, self.distinct_name}
 
     @property
     def title_beside_name(self) -> str:
-        """Return the post of this term, or nothing where the distinct name says it already."""
+        """Return this term's post to show after `distinct_name`, or "" if the mark already shows it."""
         return "" if self.mark and self.post.startswith(self.mark) else self.post
 
     @property
@@ -164,7 +167,7 @@ class Mandate(models.Model):
 
     @property
     def end_in_words(self) -> str:
-        """Return the last day, or its year where no more is known."""
+        """Return the mandate's last day as text, or only the year if the day is unknown."""
         if self.ended_on is None:
             return ""
         return (
@@ -173,22 +176,24 @@ class Mandate(models.Model):
 
 
 class PriorReport(models.Model):
-    """A report that a deputy made before this product kept the record (已述职年度).
+    """A duty report that a deputy made before the office used this product (已述职年度).
 
-    A roster gives the year alone. The office's list of earlier reports may give the rest.
+    An imported roster gives only the year. The office's list of earlier reports may fill in the other fields.
     """
 
     mandate = models.ForeignKey(Mandate, models.CASCADE, related_name="prior_reports")
     year = models.PositiveSmallIntegerField(_("year"))
-    is_listed = models.BooleanField(default=False, db_default=False)  # in that list
+    is_listed = models.BooleanField(default=False, db_default=False)  # it came from the list of earlier reports
     day = models.DateField(null=True, blank=True)
     voters = models.PositiveIntegerField(null=True, blank=True)
     votes = models.JSONField(default=list, db_default=[])  # pairs of grade and count
     grade = models.CharField(max_length=20, blank=True, default="", db_default="")
     problem = models.TextField(blank=True, default="", db_default="")
-    is_rectified = models.BooleanField(default=False, db_default=False)  # the list says so
-    is_settled = models.BooleanField(default=False, db_default=False)  # the office has said so since
-    is_dropped = models.BooleanField(default=False, db_default=False)  # it was settled without being done
+    # the imported list says that the problem was rectified
+    is_rectified = models.BooleanField(default=False, db_default=False)
+    is_settled = models.BooleanField(default=False, db_default=False)  # the office closed the problem after the import
+    # the office closed the problem without it being solved
+    is_dropped = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         ordering = ["year", "day"]

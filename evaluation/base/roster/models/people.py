@@ -9,7 +9,7 @@ from evaluation.base.roster.states import Role
 
 
 class User(AbstractUser):
-    """A person who signs in. Never deleted: the engine's tasks would go with them; deactivate instead."""
+    """A person who signs in. Deactivate a user instead of deleting one, which would delete their workflow tasks."""
 
     name = models.CharField(_("name"), max_length=60)
     phone = models.CharField(_("phone"), max_length=30, blank=True)
@@ -18,11 +18,11 @@ class User(AbstractUser):
     former_passwords = models.JSONField(default=list, blank=True, editable=False)  # hashes, the newest first
     language = models.CharField(_("language"), max_length=10, default="zh-hans")
     large_text = models.BooleanField(_("large text"), default=False)
-    # a person without a usable password signs in by a personal link only
+    # A user without a usable password can sign in only by a personal link.
     first_name = None  # type: ignore[assignment]  # Django's way to drop an inherited column
     last_name = None  # type: ignore[assignment]
 
-    roles_now: "list[Membership]"  # of `request.user` only: read together with the account
+    roles_now: "list[Membership]"  # set only on `request.user`, where it is loaded together with the account
 
     REQUIRED_FIELDS = ["name"]
 
@@ -37,7 +37,7 @@ class User(AbstractUser):
 
 
 class Membership(models.Model):
-    """A user in a role in one congress: the actor of every action."""
+    """A user's role in one congress. Every action takes the acting membership as `by`."""
 
     user = models.ForeignKey(User, models.PROTECT, related_name="memberships")
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="memberships")
@@ -57,12 +57,12 @@ class Membership(models.Model):
         return f"{self.user} · {self.get_role_display()} · {self.congress}"
 
     def get_role_display(self) -> str:  # type: ignore[no-redef]  # Django allows it, its stubs do not
-        """Every page names a role. Django's own method translates the labels of all roles to find one."""
+        """Return the role's label. This is faster than Django's method, which translates the labels of all roles."""
         return str(Role(self.role).label)
 
 
 class PersonalLink(models.Model):
-    """A printed link or QR with which a person signs in until the cycle ends; a GET consumes nothing."""
+    """A printed link or QR code with which a person signs in until it expires. Opening it does not use it up."""
 
     user = models.ForeignKey(User, models.PROTECT, related_name="personal_links")
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="personal_links")

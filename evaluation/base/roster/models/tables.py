@@ -6,7 +6,7 @@ from evaluation.base.roster.models.congress import Congress
 
 
 class KnownRepeat(models.Model):
-    """Two differing rows confirmed as the same person, so that a repeat import does not ask again."""
+    """The office's confirmation that two differing rows are the same person, so that the next import does not ask."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     digest = models.CharField(max_length=64)
@@ -19,11 +19,12 @@ class KnownRepeat(models.Model):
 
 
 class KnownColumn(models.Model):
-    """What a column of this office's tables holds, matched by hand once."""
+    """The meaning of a column heading in this office's tables, remembered after somebody matched it by hand."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="known_columns")
-    word = models.CharField(max_length=60)  # as the header says
-    field = models.CharField(max_length=20, blank=True)  # of `parsing.headers.WORDS`; empty: not read
+    word = models.CharField(max_length=60)  # the text of the heading
+    # a key of `parsing.headers.WORDS`; empty if the column is ignored
+    field = models.CharField(max_length=20, blank=True)
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["congress", "word"], name="column_once")]
@@ -33,21 +34,22 @@ class KnownColumn(models.Model):
 
 
 class TableImport(models.Model):
-    """An uploaded table: waiting in its preview with its file, then saved with what is needed to undo it."""
+    """An uploaded table. It holds the file during the preview, and after saving holds the data needed to undo it."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     by = models.ForeignKey("roster.Membership", models.PROTECT, related_name="+")
-    kind = models.CharField(max_length=20)  # of an `importing.Importer`
-    target = models.CharField(max_length=40, blank=True)  # the code of what it is imported into
+    kind = models.CharField(max_length=20)  # the kind of its `importing.Importer`
+    target = models.CharField(max_length=40, blank=True)  # the code of the object that it is imported into
     file_name = models.CharField(max_length=120)
-    data = models.BinaryField()  # emptied on saving
+    data = models.BinaryField()  # the uploaded file; emptied when the import is saved
     answers = models.JSONField(default=dict)
     made_at = models.DateTimeField(auto_now_add=True)
     saved_at = models.DateTimeField(null=True, blank=True)
     summary = models.CharField(max_length=200, blank=True)
-    undo = models.JSONField(default=dict)  # empty: there is nothing to take back
+    undo = models.JSONField(default=dict)  # empty if there is nothing to undo
     undone_at = models.DateTimeField(null=True, blank=True)
-    removed = models.JSONField(null=True, blank=True)  # from the imports that it replaced: `saving.removals.Removal`
+    # what it removed from the imports that it replaced; see `saving.removals.Removal`
+    removed = models.JSONField(null=True, blank=True)
     replaced_by = models.ForeignKey(
         "self", models.SET_NULL, null=True, blank=True, related_name="replaced", db_index=False
     )
@@ -64,7 +66,7 @@ class TableImport(models.Model):
 
     @property
     def is_standing(self) -> bool:
-        """Return whether it saved something, and was neither undone nor replaced."""
+        """Return whether the import saved something, and was neither undone nor replaced."""
         return self.has_undo and not self.replaced_by_id
 
 
@@ -74,7 +76,7 @@ class SavedRosters(models.Manager["RosterImport"]):
 
 
 class RosterImport(TableImport):
-    """The import of a roster that changed something."""
+    """A saved import of a roster that changed at least one row."""
 
     KIND = "roster"
 
@@ -85,17 +87,17 @@ class RosterImport(TableImport):
 
     @property
     def created(self) -> dict[str, list[str]]:
-        """Return the primary keys of the rows that it made, by model."""
+        """Return the primary keys of the rows that the import created, by model."""
         return cast("dict[str, list[str]]", self.undo["created"])
 
     @property
     def changed(self) -> dict[str, dict[str, Any]]:
-        """Return what it changed: model → primary key → field → [before, after]."""
+        """Return what the import changed: model → primary key → field → [before, after]."""
         return cast("dict[str, dict[str, Any]]", self.undo["changed"])
 
 
 class KnownAnswer(models.Model):
-    """What a column or a value means in this office's tables of one kind, asked once."""
+    """The office's answer to an importer's question about a column or value, remembered for later imports."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     memory = models.CharField(max_length=40)  # `importing.Importer.memory`

@@ -10,7 +10,7 @@ from evaluation.base.roster.stroke_field import StrokesField
 
 
 class ListedPerson(models.Model):
-    """A person on a list other than the deputy roster. Guests (列席) do not vote. Linked to a deputy manually."""
+    """The base for people on a list other than the roster of deputies. Guests (列席) are listed but do not vote."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="+")
     name = models.CharField(_("name"), max_length=60)
@@ -19,13 +19,13 @@ class ListedPerson(models.Model):
     initials = models.CharField(max_length=30, blank=True, editable=False)
     is_active = models.BooleanField(_("active"), default=True)
     votes = models.BooleanField(_("votes"), default=True)
-    # the last imported value; manual changes are kept until an import brings a different one
+    # The value of `votes` in the last import. A manual change to `votes` stays until an import brings a new value.
     votes_in_table = models.BooleanField(_("listed as voting in spreadsheet"), null=True, editable=False)
-    # the deputy who is the same person, and deputies confirmed to be different people
+    # The office sets these by hand: the deputy who is this same person, and deputies who are known to be other people.
     deputy = models.OneToOneField(Deputy, models.PROTECT, null=True, blank=True, related_name="as_%(class)s")
     other_deputies = models.ManyToManyField(Deputy, related_name="+", blank=True)
 
-    FROM_TABLE: ClassVar[tuple[str, ...]] = ()  # the fields that a table fills, beside the name and who votes
+    FROM_TABLE: ClassVar[tuple[str, ...]] = ()  # the fields that an import fills, besides `name` and `votes`
 
     class Meta:
         abstract = True
@@ -35,7 +35,7 @@ class ListedPerson(models.Model):
 
 
 class VoterRep(ListedPerson):
-    """A voter delegate (选民代表): evaluates, and in the town scheme also collects opinions."""
+    """A voter delegate (选民代表), who rates deputies and, under the town scheme, also collects opinions."""
 
     group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="voter_reps")
     constituency = models.ForeignKey(
@@ -55,7 +55,7 @@ class VoterRep(ListedPerson):
 
 
 class StandingMember(ListedPerson):
-    """One line of a committee's list of those due (应到人员名册); guests (列席) do not vote."""
+    """A person who is expected at the standing committee's meetings (应到人员名册), as a member or a guest."""
 
     title = models.CharField(_("post"), max_length=120, blank=True)
     order = models.PositiveSmallIntegerField(_("order"), default=0)

@@ -1,4 +1,4 @@
-"""What a meeting keeps of a count by hand, and of decisions about a vote. `result.tally` writes these rows."""
+"""Models for votes counted by hand, and for the officers' decisions about a vote. `result.tally` writes them."""
 
 from django.db import models
 from django.db.models import F, Q
@@ -14,7 +14,7 @@ def way_of(times_typed: int) -> str:
 
 
 class Fault(models.TextChoices):
-    """What was wrong with the entry that another replaces. Papers speak of all but the first."""
+    """What was wrong with a recorded tally that was corrected. Papers mention every fault except `TYPING`."""
 
     TYPING = "typing", gettext_lazy("Only the typing; nobody was given the wrong figures")
     GIVEN_OUT = "given_out", gettext_lazy("The typing, and wrong figures were told, shown in the hall or sent out")
@@ -22,29 +22,30 @@ class Fault(models.TextChoices):
 
 
 class RecordedTally(models.Model):
-    """One entry of a signed tally sheet. Its figures never change: a correction is a new row that names this one."""
+    """A signed tally sheet, as the office entered it. Its figures never change: a correction is a new row."""
 
     meeting = models.ForeignKey("meeting.Meeting", models.PROTECT, related_name="tallies")
     corrects = models.OneToOneField("self", models.PROTECT, null=True, blank=True, related_name="correction")
-    reason = models.CharField(max_length=200, blank=True)  # of the correction
-    fault = models.CharField(max_length=10, choices=Fault, blank=True, default="", db_default="")  # empty: not stated
+    reason = models.CharField(max_length=200, blank=True)  # why the previous entry was corrected
+    fault = models.CharField(max_length=10, choices=Fault, blank=True, default="", db_default="")  # empty if not stated
     due = models.PositiveIntegerField()
     present = models.PositiveIntegerField()
     issued = models.PositiveIntegerField()
     returned = models.PositiveIntegerField()
     invalid = models.PositiveIntegerField()  # ballots that are invalid as a whole
-    # who signed the sheet; several names are joined by 、
+    # The people who signed the tally sheet. Several names are joined by 、.
     tellers = models.CharField(max_length=80, blank=True)
     scrutineers = models.CharField(max_length=80)
     chief = models.CharField(max_length=30, blank=True)
     announced_at_meeting = models.BooleanField(default=False)
-    notified_on = models.DateField(null=True, blank=True)  # the day on which all deputies were told
-    # 1 or 2: the figures are the sums of the ballots, which were typed so often and not kept; 0: copied from the sheet
+    notified_on = models.DateField(null=True, blank=True)  # the day on which all deputies were told their results
+    # 0: the totals were copied from the tally sheet. 1 or 2: each ballot was typed that often, and only the sums kept.
     times_typed = models.PositiveSmallIntegerField(default=0, db_default=0)
-    voided_poll = models.CharField(max_length=40, blank=True)  # code of a vote that had been opened in the product
-    # it then counts nowhere, and the next entry corrects it for this reason
+    # the code of the poll that this count replaces, if one was opened
+    voided_poll = models.CharField(max_length=40, blank=True)
+    # A withdrawn entry no longer counts. The next entry corrects it, and gives this as its reason.
     withdrawn_because = models.CharField(max_length=200, blank=True, default="", db_default="")
-    # of a withdrawn entry, whose results are gone: its figures had been given out
+    # Whether a withdrawn entry's figures had been given out. It is stored here because its results are deleted.
     given_out = models.BooleanField(default=False, db_default=False)
     recorded_at = models.DateTimeField(auto_now_add=True)
     recorded_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
@@ -70,12 +71,12 @@ class RecordedTally(models.Model):
 
     @property
     def way(self) -> str:
-        """The way of counting, as pages name it."""
+        """Return the label for how the ballots were counted."""
         return way_of(self.times_typed)
 
     @property
     def is_correction(self) -> bool:
-        """Whether papers speak of it. An entry that puts a slip of the typing right is none."""
+        """Return whether papers mention this entry as a correction. They do not if it only fixes a typing mistake."""
         return self.corrects_id is not None and self.fault != Fault.TYPING
 
     @property
@@ -84,16 +85,16 @@ class RecordedTally(models.Model):
 
 
 class RecordedRow(models.Model):
-    """One deputy's row of the sheet, as it was typed."""
+    """One subject's row of a tally sheet, as the office entered it."""
 
     tally = models.ForeignKey(RecordedTally, models.PROTECT, related_name="rows", db_index=False)
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="+")
     order = models.PositiveSmallIntegerField()
-    counts = models.JSONField()  # by grade, in the order of the plan's scale
+    counts = models.JSONField()  # the votes for each grade, in the order of the plan's scale
     abstained = models.PositiveIntegerField()
     invalid = models.PositiveIntegerField()
-    # instead of `counts`, for criteria: {"lines": [[votes by grade, abstained, invalid], …]}; for scores: the fields
-    # of `voting.count.outcomes.ScoreCount`
+    # Ballots with criteria or scores use this instead of `counts`. For criteria it holds {"lines": [[votes by grade,
+    # abstained, invalid], …]}; for scores, the fields of `voting.count.outcomes.ScoreCount`.
     figures = models.JSONField(null=True, blank=True)
     recused = models.BooleanField(default=False)  # the deputy is a voter too, and leaves this row blank
     recused_absent = models.BooleanField(default=False)
@@ -107,12 +108,12 @@ class RecordedRow(models.Model):
 
 
 class Decision(models.Model):
-    """What the officers decided about one shortfall of a vote. The latest about it counts."""
+    """The officers' decision about one shortfall of a vote. If there are several, the latest one applies."""
 
     meeting = models.ForeignKey("meeting.Meeting", models.CASCADE, related_name="decisions")
     key = models.CharField(max_length=80)
-    shortfall = models.JSONField()  # `documents.statements.shortfalls.Shortfall`, as it was then
-    repeats = models.BooleanField()  # else the count goes on as it is
+    shortfall = models.JSONField()  # a `documents.statements.shortfalls.Shortfall`, as it was at the decision
+    repeats = models.BooleanField()  # True: the vote is repeated. False: the count stands.
     officers = models.CharField(max_length=80)
     reason = models.CharField(max_length=200)
     recorded_at = models.DateTimeField(auto_now_add=True)

@@ -32,14 +32,15 @@ from evaluation.cycle.plan.states import Delivery
 from evaluation.cycle.plan.subjects import Subject, named_by_roster
 
 NUMBERED = "号"
-LONGEST_MARK = 20  # of the unit that tells namesakes apart
+LONGEST_MARK = 20  # the most characters of a post that are used to tell namesakes apart
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Details:
-    """Optional texts about a meeting that no ballot carries. Each is also a column of `Meeting`, which gives its label.
+    """The optional details of a meeting that are not printed on its ballots.
 
-    Forms, actions, pages and copies of a meeting all follow this list: see docs/develop/add-a-detail.md.
+    Each is also a field of `Meeting`, which supplies its label. Forms, actions, pages and copies of a meeting all
+    follow this list: see docs/develop/add-a-detail.md.
     """
 
     host_name: str = ""
@@ -55,7 +56,7 @@ def details_of(source: "Meeting | Details") -> dict[str, Any]:
 
 
 class RealMeetings(models.Manager["Meeting"]):
-    """Lists, papers and processes know nothing of the copies on which meetings are practised."""
+    """The default manager. It leaves out practice copies, so that lists, papers and processes never see them."""
 
     def get_queryset(self) -> models.QuerySet["Meeting"]:
         return super().get_queryset().filter(practice_of=None)
@@ -75,21 +76,25 @@ class Meeting(models.Model):
     commenting_leader = models.CharField(_("leader who comments"), max_length=60, blank=True, default="", db_default="")
     state = models.CharField(max_length=10, choices=MeetingState, default=MeetingState.PREPARING)
     hall_address = models.CharField(_("this computer's address in the hall"), max_length=200, blank=True)
-    # code of the voting poll of the present round; earlier rounds stay on the voting layer's record
+    # The code of the current round's poll. The polls of earlier rounds stay in the `voting` app.
     poll_code = models.CharField(max_length=40, blank=True)
-    # this is the copy on which that meeting is practised
+    # On a practice copy, this is the real meeting.
     practice_of = models.OneToOneField("self", models.CASCADE, null=True, blank=True, related_name="practice_run")
-    lock_version = models.PositiveIntegerField(default=0)  # grows with every action: the wall asks only "has it grown?"
-    wall_page = models.PositiveSmallIntegerField(default=0)  # of the results; 0: none has been turned to
+    # incremented by every action; the hall screen watches it for changes
+    lock_version = models.PositiveIntegerField(default=0)
+    # the page of results on the hall screen; 0 if none was chosen
+    wall_page = models.PositiveSmallIntegerField(default=0)
     cancelled_reason = models.CharField(max_length=200, blank=True)
-    # the constituency's registered voters, where the plan asks for a share of them; 0: not entered
+    # The number of registered voters in the constituency, if the plan requires a share of them. 0: not entered.
     electorate = models.PositiveIntegerField(default=0, db_default=0)
-    voting_by = models.CharField(max_length=5, choices=VotingBy, blank=True, default="", db_default="")  # "": not said
-    # how many vote, where the office gave a number and no names; a vote by phone goes by its list
+    # empty if not chosen
+    voting_by = models.CharField(max_length=5, choices=VotingBy, blank=True, default="", db_default="")
+    # The number of voters, if the office gave a number instead of names. A vote by phone uses its roll instead.
     voters_expected = models.PositiveIntegerField(default=0, db_default=0)
-    # a further hall or group of voters, or a run-off: its votes go into the results of that meeting
+    # For a further hall, a further group of voters or a run-off: the main meeting, whose results include these votes.
     adds_to = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="additions", db_index=False)
-    voter_group = models.CharField(max_length=20, blank=True, default="", db_default="")  # its name in the plan
+    # the name of a weighted group of voters in the plan
+    voter_group = models.CharField(max_length=20, blank=True, default="", db_default="")
     run_off_seats = models.PositiveSmallIntegerField(default=0, db_default=0)
 
     objects = RealMeetings()
@@ -107,7 +112,7 @@ class Meeting(models.Model):
 
     @property
     def group_label(self) -> str:
-        """The group by which it is known; empty for a constituency's meeting, of which a group can have several."""
+        """Return the group's name, or "" for a constituency's meeting, because a group can have several of those."""
         return self.group.name if self.group and "选区" not in self.title else ""
 
     @property
@@ -118,7 +123,10 @@ class Meeting(models.Model):
 
     @property
     def has_one_page(self) -> bool:
-        """Whether the office leads it from the short page: a single meeting, or a plan's that was set up there."""
+        """Return whether the office runs the meeting from the short page instead of the full run sheet.
+
+        That is so for a single meeting, and for a meeting of a yearly plan that was set up on the short page.
+        """
         is_set_up_there = (
             bool(self.voting_by and (self.adds_to or self).voting_by) and self.state != MeetingState.PREPARING
         )
@@ -126,27 +134,27 @@ class Meeting(models.Model):
 
     @property
     def voting_capacity(self) -> Capacity:
-        """In what capacity people vote here: the plan names the electorate."""
+        """Return the capacity in which people vote at this meeting, from the plan's rule `evaluators`."""
         evaluators = self.plan.parameters["evaluators"]["value"]
         return {"committee": Capacity.MEMBER, "voters": Capacity.VOTER}.get(evaluators) or Capacity(evaluators)
 
     @property
     def voters_called(self) -> str:
-        """That capacity in words: the office's own, or the name of the weighted group that votes here."""
+        """Return what the voters are called: by their weighted group, the office's own word, or their capacity."""
         return own_word_for_voters(self.plan.parameters, self.voter_group) or str(self.voting_capacity.label)
 
 
 class StillOnAgenda(models.Manager["AgendaItem"]):
-    """Without the deputies who left the round or lost their seat before the vote."""
+    """The default manager. It leaves out deputies who left the plan or lost their seat before the vote."""
 
     def get_queryset(self) -> models.QuerySet["AgendaItem"]:
         return super().get_queryset().filter(left_at=None)
 
 
 class AgendaItem(models.Model):
-    """A deputy on the agenda of a meeting, with the speaking clock (seconds used so far, and since when it runs).
+    """A subject's place on a meeting's agenda, with the state of the speaking clock.
 
-    On one agenda; on a second one only when the vote of the first meeting was void (queries.deputies_without_meeting).
+    A subject is on a second agenda only if the first meeting's vote was void (`queries.deputies_without_meeting`).
     """
 
     meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="deputies", db_index=False)
@@ -155,7 +163,7 @@ class AgendaItem(models.Model):
     clock = models.CharField(max_length=8, choices=ClockState, default=ClockState.WAITING)
     used_seconds = models.PositiveIntegerField(default=0)
     running_since = models.DateTimeField(null=True, blank=True)
-    # the row stays: it keeps the place for a deputy who comes back, and what was said until then
+    # The row of a deputy who leaves is kept. It holds the remarks made so far, and the place if the deputy returns.
     left_at = models.DateTimeField(null=True, blank=True)
 
     objects = StillOnAgenda()
@@ -178,20 +186,23 @@ class AgendaItem(models.Model):
 
     @property
     def deputy(self) -> Deputy | None:
-        """None for somebody on no roster; `subject` names everybody."""
+        """Return the deputy, or None if the subject is not on the roster. Use `subject` to name any subject."""
         return self.subject.deputy
 
 
-@cache  # slow to build, and every list of people needs it
+@cache  # the expression is slow to build, and every query of attendees needs it
 def on_agenda() -> Exists:
-    """Whether somebody on the list stands on the agenda of that very meeting."""
+    """Return a condition on attendees: the person is on the agenda of the same meeting."""
     agenda = AgendaItem.objects.filter(meeting=OuterRef("meeting"))
     as_deputy = named_by_roster("assessment__") & Q(assessment__mandate__deputy=OuterRef("deputy"))
     return Exists(agenda.filter(as_deputy | Q(assessment=OuterRef("assessment"))))
 
 
 def stayed_away() -> Q:
-    """Whether somebody is on the list of a meeting that is over only because they were to report at it."""
+    """Return a condition on attendees: the person was listed only in order to report, and did not take part.
+
+    It holds when the meeting is over, and the person was neither present nor left on its agenda.
+    """
     of_plan = Assessment.objects.filter(plan=OuterRef("meeting__plan"))
     as_deputy = named_by_roster("") & Q(mandate__deputy=OuterRef("deputy"))
     was_called = Exists(of_plan.filter(as_deputy | Q(pk=OuterRef("assessment"))))
@@ -200,29 +211,29 @@ def stayed_away() -> Q:
 
 
 class AttendeeManager(models.Manager["Attendee"]):
-    """Everybody comes with `reports`."""
+    """The default manager. It annotates each attendee with `reports`: whether the person is on the agenda."""
 
     def get_queryset(self) -> models.QuerySet["Attendee"]:
         return super().get_queryset().annotate(reports=on_agenda())  # type: ignore[no-redef]  # declared there
 
 
 class Attendee(models.Model):
-    """One person on the list of a meeting, once, whatever the person is there: a member who reports is one row."""
+    """A person on a meeting's list. A person with several roles, such as a member who also reports, has one row."""
 
     meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="attendees")
-    name = models.CharField(_("name"), max_length=60)  # as this list shows it: namesakes carry their unit
+    name = models.CharField(_("name"), max_length=60)  # the name on this list; a namesake's includes a mark
     title = models.CharField(_("post"), max_length=120, blank=True)
     votes = models.BooleanField(_("Can vote"), default=False)
     staff = models.BooleanField(_("Staff"), default=False)
-    # guests whom nobody has named one by one: `name` says who they are (乡镇人大主席)
+    # The row stands for a body of unnamed guests, which `name` describes (乡镇人大主席).
     is_body = models.BooleanField(default=False, db_default=False)
-    # who this is on the lists of the roster, as far as somebody has said so
+    # These link the attendee to the same person on the roster's lists, where that is known.
     member = models.ForeignKey(StandingMember, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
     voter = models.ForeignKey(VoterRep, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
     deputy = models.ForeignKey(Deputy, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
-    # who this is in the plan, for somebody who reports without being on the roster
+    # This links an attendee who reports, but is not on the roster, to their assessment.
     assessment = models.ForeignKey(Assessment, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
-    others = models.ManyToManyField("self")  # namesakes who are other people: somebody has said so
+    others = models.ManyToManyField("self")  # namesakes who were confirmed to be different people
     presence = models.CharField(max_length=8, choices=Presence, default=Presence.EXPECTED)
     leave_reason = models.CharField(max_length=200, blank=True)
     signed_in_at = models.DateTimeField(null=True, blank=True)
@@ -231,9 +242,9 @@ class Attendee(models.Model):
     order = models.PositiveSmallIntegerField(default=0)
     initials = models.CharField(max_length=30, blank=True, editable=False)
     pinyin = models.CharField(max_length=120, blank=True, editable=False)
-    code = CodeField()  # QR of the invitation
+    code = CodeField()  # the code in the invitation's QR code
 
-    reports: bool  # comes with every row that is read: see the manager
+    reports: bool  # annotated by `AttendeeManager`
 
     objects = AttendeeManager()
 
@@ -254,7 +265,7 @@ class Attendee(models.Model):
 
     @property
     def marks(self) -> tuple[str, ...]:
-        """The name as the roster has it, or as it was typed, and what tells the person from a namesake."""
+        """Return the person's name, then what can tell them from a namesake: post, month of birth and capacity."""
         line = self.member or self.voter or self.deputy or self.assessment
         born = getattr(self.voter or self.deputy, "birth_month", "")
         with in_chinese():
@@ -265,18 +276,18 @@ class Attendee(models.Model):
         return unmarked(self.name)
 
     def is_subject_of(self, assessment: Assessment) -> bool:
-        """`on_agenda` for one assessment."""
+        """Return whether this attendee is the subject of the assessment, by the same rule as `on_agenda`."""
         deputy = assessment.subject.roster_entry
         return self.deputy_id == deputy.pk if deputy else self.assessment_id == assessment.pk
 
     @property
     def is_numbered(self) -> bool:
-        """A line of the sign-in sheet, “7号”, for a voter whose name nobody gave. It is never printed as a name."""
+        """Return whether this is an unnamed voter with only a number, such as 7号, which is never printed as a name."""
         return self.name.endswith(NUMBERED) and self.name.removesuffix(NUMBERED).isdecimal()
 
     @property
     def presence_label(self) -> str:
-        """After a meeting on paper, that nobody checked a person in does not mean that they stayed away."""
+        """Return the attendance as text. After a meeting on paper, no sign-in means “not recorded”, not “absent”."""
         is_unknown = self.meeting.state == MeetingState.CLOSED and not self.meeting.poll_code
         return (
             str(_("Attendance not recorded"))
@@ -286,17 +297,17 @@ class Attendee(models.Model):
 
     @property
     def ref(self) -> str:
-        """How the vote's own list refers to this person."""
+        """Return the reference by which the poll's roll identifies this person."""
         return f"attendee:{self.pk}"
 
     @property
     def is_a_unit(self) -> bool:
-        """A unit that reports is no person, and cannot be given a vote."""
+        """Return whether the attendee is an organisation under review. It is not a person, so it cannot vote."""
         return self.assessment_id is not None and not self.votes and self.meeting.plan.subjects not in PEOPLE
 
     @property
     def capacity(self) -> str:
-        """In what capacity the person attends; a member who reports is both."""
+        """Return all the capacities in which the person attends, as text: voter, deputy or staff, or else guest."""
         found = [
             capacity
             for capacity, holds in (
@@ -310,7 +321,7 @@ class Attendee(models.Model):
 
 
 def line_of(assessment: Assessment, people: Iterable[Attendee]) -> Attendee | None:
-    """Who of these people is the subject of the assessment."""
+    """Return the attendee who is the subject of the assessment, or None."""
     return next((person for person in people if person.is_subject_of(assessment)), None)
 
 
@@ -324,8 +335,9 @@ class Remark(models.Model):
     answer = models.TextField(blank=True)
     is_problem = models.BooleanField(default=False)
     is_praise = models.BooleanField(default=False, db_default=False)
-    # the minutes keep `text` whatever becomes of it; these say what the letter and rectification get
-    wording = models.TextField(blank=True, default="", db_default="")  # if it is passed on in other words
+    # The minutes always show `text`. The next fields decide what the feedback letter and rectification get.
+    # set if the office passes the remark on in other words
+    wording = models.TextField(blank=True, default="", db_default="")
     state = models.CharField(max_length=12, choices=OpinionState, default=OpinionState.KEPT, db_default="kept")
     state_reason = models.CharField(max_length=200, blank=True, default="", db_default="")
     at = models.DateTimeField(auto_now_add=True)
@@ -343,7 +355,7 @@ class Remark(models.Model):
 
 
 class Speech(models.Model):
-    """Who addressed the whole hall, and the main points. Either may be unknown, but not both."""
+    """A speech to the whole meeting. Either the speaker or the main points may be blank, but not both."""
 
     meeting = models.ForeignKey(Meeting, models.CASCADE, related_name="speeches")
     kind = models.CharField(max_length=14, choices=SpeechKind)
@@ -359,7 +371,7 @@ class Speech(models.Model):
 
 
 class StepDone(models.Model):
-    """A step of the run sheet that was done, with what was true at that moment; undone steps stay on record."""
+    """A completed step of the run sheet, with the facts at that moment. The row is kept if the step is undone."""
 
     meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="steps_done")
     step = models.CharField(max_length=40)
@@ -377,13 +389,13 @@ class StepDone(models.Model):
 
 
 class MeetingChange(models.Model):
-    """Something changed that papers may carry already. It is shown until somebody has dealt with it."""
+    """A change to a meeting that may outdate printed papers. Pages show it until somebody has dealt with it."""
 
     meeting = models.ForeignKey(Meeting, models.CASCADE, related_name="changes")
     what = models.CharField(max_length=12, choices=Changed)
     before = models.TextField(blank=True)
     after = models.TextField(blank=True)
-    # of a name: the old spelling was used at the meeting or on its ballots, so later papers note the correction
+    # For a corrected name: the old spelling was used at the meeting or on its ballots, so later papers note the change.
     noted = models.BooleanField(default=False)
     at = models.DateTimeField(auto_now_add=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
@@ -397,7 +409,7 @@ class MeetingChange(models.Model):
 
 
 class HostWords(models.Model):
-    """What the host of this office says at one kind of step, in place of the default sentence."""
+    """An office's own sentence for the chair to say at one kind of step, in place of the default."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="host_words")
     step = models.CharField(max_length=16)

@@ -18,16 +18,16 @@ class ReturnWay(models.TextChoices):
 
 
 class ReturnFile(models.Model):
-    """A file as it arrived. It may hold the returns of several offices, or be kept with one, as a 活动总结 is."""
+    """An uploaded file, stored unchanged. It holds returns of one or more offices, or an enclosure (活动总结)."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     name = models.CharField(max_length=120)
     data = models.BinaryField()
-    year = models.PositiveSmallIntegerField()  # for which it was uploaded
+    year = models.PositiveSmallIntegerField()  # the year for which it was uploaded
     made_at = models.DateTimeField(auto_now_add=True)
-    # of a file that is no return: the office with whose returns of that year it is kept
+    # For an enclosure: the lower office whose return it accompanies.
     kept_for = models.ForeignKey(Congress, models.CASCADE, null=True, blank=True, related_name="+")
-    # while it is in a preview: whose, what they answered, and why a zip could not be opened
+    # These are used during the preview: who uploaded the file, their answers, and why a zip could not be opened.
     waits_for = models.ForeignKey(Membership, models.CASCADE, null=True, blank=True, related_name="+")
     answers = models.JSONField(default=dict, blank=True)
     refusal = models.TextField(blank=True)
@@ -40,7 +40,7 @@ class ReturnFile(models.Model):
 
 
 class OfficeReturn(models.Model):
-    """What a lower office reported for a year (述职评议情况统计表). It never changes: a later one replaces it."""
+    """A lower office's return for a year (述职评议情况统计表). It never changes: a later return replaces it."""
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="returns_received")
@@ -50,13 +50,14 @@ class OfficeReturn(models.Model):
     way = models.CharField(max_length=10, choices=ReturnWay)
     file = models.ForeignKey(ReturnFile, models.SET_NULL, null=True, blank=True, related_name="returns")
     received_on = models.DateField()
-    filled_on = models.DateField(null=True, blank=True)  # 填报日期; else the day that the clerk gave for a file
+    # 填报日期, or else the date that the clerk entered for the file
+    filled_on = models.DateField(null=True, blank=True)
     reasons = models.JSONField(
         default=dict, db_default={}, blank=True
     )  # the key of a `checks.Conflict` → why it was accepted
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     made_at = models.DateTimeField(auto_now_add=True)
-    replaced_at = models.DateTimeField(null=True, blank=True)  # empty: this one counts
+    replaced_at = models.DateTimeField(null=True, blank=True)  # null for the current return
 
     class Meta:
         ordering = ["pk"]
@@ -71,21 +72,21 @@ class OfficeReturn(models.Model):
 
     @cached_property
     def contents(self) -> Contents:
-        """Return what was reported, under the name that the sender has now."""
+        """Return the reported figures, under the sender's current name."""
         return Contents.from_json(self.contents_json).renamed(self.sender.name)
 
     @property
     def accepted(self) -> list[str]:
-        """The figures that cannot be right as they stand, each with its reason."""
+        """Return the inconsistent figures that the clerk accepted, each with the reason given."""
         return with_reasons(self.contents, self.reasons)
 
 
 class ReturnedDeputy(models.Model):
-    """The clerk's answer to who a named row of a return is."""
+    """The clerk's answer to which deputy a named row of a return refers to."""
 
     office_return = models.ForeignKey(OfficeReturn, models.CASCADE, related_name="deputies")
-    position = models.PositiveIntegerField()  # in `contents.named`
-    # empty: none of the receiving congress's deputies
+    position = models.PositiveIntegerField()  # the row's index in `contents.named`
+    # Null means that the person is not a deputy of the receiving congress.
     mandate = models.ForeignKey(Mandate, models.CASCADE, null=True, blank=True, related_name="returned_results")
 
     class Meta:
@@ -97,11 +98,11 @@ class ReturnedDeputy(models.Model):
 
 
 class UnsentDownloads(models.Model):
-    """The clerk's word that a year's downloads so far were not passed on. They then hold no result back."""
+    """The clerk's statement that a year's downloaded returns were never sent. They then do not count as disclosed."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     year = models.PositiveSmallIntegerField()
-    papers = models.JSONField(default=list, blank=True)  # the keys of the filed downloads that were set aside
+    papers = models.JSONField(default=list, blank=True)  # the keys of the filed downloads that the statement covers
     made_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
@@ -112,7 +113,7 @@ class UnsentDownloads(models.Model):
 
 
 class SentTrace(models.Model):
-    """Which results left a congress in its own return, downloaded or released. See `county.traces`."""
+    """A record of which results left a congress in a return that it downloaded or released. See `county.traces`."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     year = models.PositiveSmallIntegerField()
@@ -129,7 +130,7 @@ class SentTrace(models.Model):
 
 
 class ReturnsDue(models.Model):
-    """The day by which the lower offices send their returns for a year."""
+    """The deadline for the lower offices' returns for a year."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="returns_due")
     year = models.PositiveSmallIntegerField()

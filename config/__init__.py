@@ -1,12 +1,15 @@
-"""Settings, addresses, the server and the design system."""
+"""The Django project: settings, URLs, the server, backups and the shared design of the pages.
+
+Start with `settings.py` and `urls.py`. `command.py` is the entry point of the `duty-evaluation` command.
+"""
 
 import atexit
 import gc
 
 from config.celery import app as celery_app
 
-# Python looks for cycles after every 700 new objects: far too often while modules load or a list is read
+# By default Python collects garbage after every 700 new objects, which slows down imports and long lists.
 gc.set_threshold(20_000)
-atexit.register(gc.freeze)  # or it would spend half a second on taking every module apart
+atexit.register(gc.freeze)  # saves half a second of garbage collection at exit
 
 __all__ = ["celery_app"]

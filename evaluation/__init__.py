@@ -1,1 +1,5 @@
-"""The subject: people, their duty and suggestions, and the yearly evaluation."""
+"""The Django apps for deputies, their work and their yearly evaluation.
+
+They are grouped in five wings: `base`, `work`, `cycle`, `outcomes` and `administration`. Each wing imports only those
+before it. Start with docs/explanation/architecture.md.
+"""

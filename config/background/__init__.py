@@ -1,1 +1,1 @@
-"""The settings, clock and broker of the background work."""
+"""Celery's settings, scheduler and file-based broker for background jobs. Start with `settings.py`."""

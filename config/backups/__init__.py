@@ -1,1 +1,4 @@
-"""Backups: the encrypted file, the copying of rows, and the pages for an office without a terminal."""
+"""Makes and restores backups, and has the pages for doing so without a terminal.
+
+Start with `file.py`, the format of an encrypted backup. `routine.py` decides when a laptop makes its own copies.
+"""

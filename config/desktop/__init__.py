@@ -1,4 +1,5 @@
-"""The site as a program of an office's desktop: what its menu entries do. `python -m config.desktop ACTION`.
+"""Runs the site as a desktop program. Its menu entries call `python -m config.desktop ACTION`.
 
-Nothing here loads Django's settings, so that it can still say why they cannot be loaded. It speaks Chinese only.
+Start with `__main__.py`. Nothing here loads Django's settings, so that it can still report why they fail to load. Its
+messages are in Chinese only.
 """

@@ -1,7 +1,7 @@
-"""Takes over a database of format 1 (commit 23196a0), whose migrations no longer exist.
+"""Converts a database of format 1 (commit 23196a0), whose migrations no longer exist. Start with `convert`.
 
-It ends at format 2 (commit bc00de12); ordinary migrations go on from there. Both ends are fixed, so nothing here
-imports today's models or rules, and nothing here changes with them. Files stay where they are.
+The result is format 2 (commit bc00de12), and ordinary migrations continue from there. Both formats are fixed, so
+nothing here imports today's models or rules, or changes with them. Stored files are not moved.
 """
 
 from config.format_one.converting import RETIRED, convert, refuse_unfinished_votes

@@ -1,1 +1,4 @@
-"""Builds the files that an office installs: `make packages`. `config.desktop` is what their menu entries start."""
+"""Builds the installers for Windows and Linux: `make packages`. Start with `__main__.py`.
+
+The menu entries that they install run `config.desktop`.
+"""

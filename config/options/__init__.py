@@ -1,1 +1,1 @@
-"""The parts of `settings.py`, by subject, and the checks of them."""
+"""The parts of `settings.py`, with one module for each subject. `checks.py` validates them at every start."""

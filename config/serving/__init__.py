@@ -1,1 +1,1 @@
-"""Starts the site's programs and keeps them alive."""
+"""Starts the site's processes for the `serve` command, and restarts any that exit. Start with `supervisor.py`."""

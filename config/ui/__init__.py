@@ -1,1 +1,1 @@
-"""What stands around every page: the menu, search, guides and dates."""
+"""The parts that all pages share: the menu, search, help pages and date formats. Start with `navigation.py`."""

@@ -1,1 +1,4 @@
-"""What stands between a request and the apps: middleware, routing, static files and error pages."""
+"""Handles a request before it reaches an app: middleware, routing, static files and error pages.
+
+Start with `middleware.py`.
+"""

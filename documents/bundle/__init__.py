@@ -1,8 +1,10 @@
-"""The archive bundle of a cycle: one zip file with a manifest. The same content gives the same bytes.
+"""Writes the archive bundle of a plan: one zip file with a manifest. The same content always gives the same bytes.
+
+Start with `write_bundle`. A bundle has these folders:
 
     00-归档目录/      the index (DA/T 22-2015) as a table, and as a paper where the caller gives one
     01-方案与通知/    实施方案, 动员部署通知, 会议通知, 延期/缓述审批, 邀请函
-    02-述职报告/      one a deputy
+    02-述职报告/      one for each deputy
     03-征求意见/      征求意见表, 征求意见汇总表, 走访/座谈会记录
     04-评议会议/      会议议程, 主持词, 签到册, 会议记录, 会议纪要, 评议意见汇总
     05-民主测评/      民主测评票 (the form), 零票证明, 计票统计表, 测评结果报告单, 测评结果通报

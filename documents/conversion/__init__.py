@@ -1,1 +1,1 @@
-"""Makes PDFs and converts uploads with LibreOffice."""
+"""Converts papers to PDF, and uploaded files to .docx. Start with `libreoffice.py`."""

@@ -1,6 +1,7 @@
-"""Extracts text, paragraphs and 字数 from uploaded files: .docx, .doc, .odt, .wps, RTF, Word XML, web pages, text.
+"""Extracts the text, paragraphs and word count (字数) of an uploaded file. Start with `extract_text`.
 
-The files are parsed in a separate process (`documents.sandbox`).
+It reads .docx, .doc, .odt, .wps, RTF, Word XML, web pages and plain text. The files are parsed in a separate process
+(`documents.sandbox`).
 """
 
 from documents.extraction.reader import ExtractedText, Note, extract_text

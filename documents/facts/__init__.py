@@ -1,6 +1,7 @@
-"""The facts of every paper, as frozen dataclasses without a framework.
+"""The data that goes into each paper, called its facts, as frozen dataclasses that do not depend on Django.
 
-Make one `Round` from the plan and pass it to every paper. Texts are plain, without markup; a newline is a line break.
+`KINDS` lists every kind of paper; `base.py` has what they share. Make one `Round` from the plan and pass it to every
+paper. Texts have no markup, and a newline is a line break.
 """
 
 from dataclasses import dataclass
@@ -110,18 +111,18 @@ from documents.placeholder import P
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """A kind of paper: its name, its facts, its folder in the archive bundle and its class of retention."""
+    """A kind of paper: its Chinese name, the class of its facts, its folder in a bundle and its retention class."""
 
     name: str
     facts: type[Paper]
     folder: Folder
     retention: str  # a key of documents.bundle.RETAINED
-    filed: bool = True  # a blank form is printed and not filed
-    letter: bool = False  # goes out with a number under the office's letterhead
-    form: Form = Form.DOCUMENT  # of that letterhead and number
+    filed: bool = True  # False for papers that are printed but not archived, such as blank forms
+    letter: bool = False  # it is issued with a number under the office's letterhead
+    form: Form = Form.DOCUMENT  # the form of that letterhead and number
 
 
-# in the order of the year; the wording of each stands in documents/wording/KEY.txt
+# The kinds are listed in the order of the year. The wording of each is in documents/wording/KEY.txt.
 KINDS: dict[str, Kind] = {
     "implementation_plan": Kind("实施方案", ImplementationPlan, Folder.PLAN, "plan"),
     "issuing_notice": Kind("印发通知", IssuingNotice, Folder.PLAN, "plan", letter=True),
@@ -205,7 +206,7 @@ _KINDS = {facts: kind for kind, facts in PAPERS.items()}
 
 
 def kind_of(paper: Paper) -> str:
-    """The key of a paper in `PAPERS`, in the names of the papers and in the templates."""
+    """Return the paper's kind, which is its key in `KINDS` and `PAPERS`."""
     return _KINDS[type(paper)]
 
 

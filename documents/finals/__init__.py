@@ -1,4 +1,7 @@
-"""The final version (定稿) of a paper: the file that the office signed, and how it differs from the generated draft."""
+"""Reads the final version (定稿) of a paper, which the office signed, and compares it with the generated draft.
+
+Start with `read_upload`, then `changed_lines` and `check`.
+"""
 
 from documents.finals.changes import Segment, changed_lines
 from documents.finals.checks import Checks, check

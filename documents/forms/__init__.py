@@ -1,1 +1,4 @@
-"""The one way through a form: fields, limits, uploads that are kept, and pages that were left open."""
+"""What all forms share: fields, size limits, uploads that survive an error, and handling of stale pages.
+
+Start with `answering.py`, which shows how a view handles a form.
+"""

@@ -1,4 +1,5 @@
-"""Lays a paper out as a Word file, after GB/T 9704-2012.
+"""Lays out a paper as a Word file, following the standard for official documents (GB/T 9704-2012).
 
-The XML is written here, because the pages, grid and frame of that standard need more than python-docx can set.
+Start with `markup.py` and `word_file.py`. The XML is written directly, because python-docx cannot set the page grid and
+letter frame that the standard requires.
 """

@@ -1,1 +1,1 @@
-"""Pictures to save, print and hand on: charts and whole pages as SVG, with sizes in millimetres."""
+"""Draws charts and posters as SVG or PDF, with sizes in millimetres. Start with `drawing.py`."""

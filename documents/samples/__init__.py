@@ -1,6 +1,6 @@
-"""Sample facts of every paper for both schemes, for the page about placeholders and for tests.
+"""Sample facts for every paper, under the county and the town scheme. All people and places are fictitious.
 
-All people and places are fictitious.
+The page about placeholders and the tests get them from `sample`.
 """
 
 from documents.facts import Paper
@@ -10,6 +10,6 @@ SCHEMES = ("county", "town")
 
 
 def sample(kind: str, scheme: str = "county") -> Paper:
-    """The sample of one paper; `kind` is a key of `documents.facts.PAPERS`."""
+    """Return the sample facts of one paper. `kind` is a key of `documents.facts.PAPERS`."""
     made = county.papers() if scheme == "county" else town.papers()
     return made[kind]

@@ -1,8 +1,8 @@
-"""Statements: each puts one fact into Chinese words, for every paper, the hall screen and the run sheet.
+"""Functions that put facts into Chinese sentences, for the papers, the hall screen and the run sheet.
 
-A statement is a pure function from typed facts to a sentence. It matches on closed kinds and ends in `assert_never`,
-so a new kind fails the type check until every statement knows it. What is not known gives no sentence, or a blank.
+Each such function is called a statement, and is pure. It matches on a closed set of kinds and ends in `assert_never`,
+so a new kind fails the type check until every statement handles it. An unknown fact gives no sentence, or a blank.
 
-A wording file calls a statement through a placeholder: a property of the paper's facts, annotated with `P(...)`.
-The facts import this package, so it imports them only for annotations.
+A wording file calls a statement through a placeholder, which is a property of the paper's facts annotated with
+`P(...)`. `documents.facts` imports this package, so this package imports the facts only for type annotations.
 """

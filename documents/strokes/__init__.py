@@ -1,11 +1,12 @@
-"""Names in the order of their strokes (姓氏笔画为序). `order.txt` names its source and licence."""
+"""Sorts names by their strokes (姓氏笔画为序). The table is `order.txt`, which names its source and licence."""
 
 from functools import cache
 from pathlib import Path
 from unicodedata import category
 
 LONGEST_KEY = 61
-_WRITTEN = frozenset({"Lo", "Lu", "Ll", "Nd", "Co", "Cn"})  # registries put rare characters into private use (Co)
+# the Unicode categories of letters and digits; Co is there because registries put rare characters into private use
+_WRITTEN = frozenset({"Lo", "Lu", "Ll", "Nd", "Co", "Cn"})
 _DIGITS = 5
 _UNKNOWN = "9" * _DIGITS
 
@@ -17,15 +18,16 @@ def _characters() -> str:
 
 
 def _letters(name: str) -> list[str]:
-    """Without blanks, dots and the brackets that tell namesakes apart."""
+    """Return the name's characters, without spaces, dots or the bracketed mark that tells namesakes apart."""
     bare = name.replace("(", "（").partition("（")[0]
     return [char for char in bare if category(char) in _WRITTEN]
 
 
 def stroke_key(name: str) -> str:
-    """By the first character; then a name of two characters before longer ones; then by the other characters.
+    """Return a key that sorts names by their strokes. It consists of digits, which every database sorts alike.
 
-    A character that the table lacks stands behind all others. The key is digits, which every database sorts alike.
+    Names sort by their first character, then two-character names come before longer ones, and then the other characters
+    decide. A character that is missing from the table sorts last.
     """
     places = [_characters().find(char) for char in _letters(name)]
     if not places:
@@ -35,5 +37,5 @@ def stroke_key(name: str) -> str:
 
 
 def unknown_characters(name: str) -> str:
-    """Those whose strokes the table lacks."""
+    """Return the characters of the name that are missing from the stroke table."""
     return "".join(dict.fromkeys(char for char in _letters(name) if char not in _characters()))

@@ -1,10 +1,10 @@
-"""Editable templates: the wording of every paper as a Word file with placeholders.
+"""Compiles and fills templates: Word files that hold the wording of a paper, with placeholders.
 
-`default_file(kind)` is the Word file to download; `find_errors(kind, data)` checks an edited one;
-`compile_template(kind, data)` compiles it once, and `Template.fill(paper)` fills it many times. `kind` is a key of
-`documents.facts.PAPERS`. Pages open an office's file with `sandboxed.open_template`, in a separate process.
+`default_file(kind)` returns the Word file that an office downloads to edit, and `find_errors(kind, data)` checks the
+edited file. `compile_template(kind, data)` compiles it once, and `Template.fill(paper)` fills it many times. `kind` is
+a key of `documents.facts.PAPERS`. Views open an office's file with `sandboxed.open_template`, in a separate process.
 
-No library fills them, because the templates that offices have stored use this syntax of placeholders.
+No template library is used, because the templates that offices have stored use this package's placeholder syntax.
 """
 
 import re
@@ -52,20 +52,21 @@ NUMBER = "发文字号"
 class Template:
     """A compiled template.
 
-    `parts`: each name with its constant content or its nodes. `used`: the names of all placeholders.
-    `is_standard`: what it gives is valid as it is. An office's template is repaired after every filling.
+    `parts` pairs the name of each part of the Word file with its fixed bytes or its compiled nodes. `used` holds the
+    names of the placeholders. `is_standard` is true for a built-in template, whose output is always valid; the output
+    of an office's template is repaired after each filling.
     """
 
     kind: str
     parts: tuple[tuple[str, bytes | NodeList], ...]
     used: frozenset[str] = frozenset()
     is_standard: bool = False
-    page: Page | None = None  # of a standard template
+    page: Page | None = None  # the page format; set only for a standard template
 
     def fill(self, paper: Paper, style: HouseStyle = STANDARD) -> bytes:
-        """The Word file of one paper. The same facts give the same bytes.
+        """Return the Word file of one paper. The same facts always give the same bytes.
 
-        An office's template keeps its own fonts, spacing and columns: `style` is that of its frame only.
+        An office's template keeps its own fonts, spacing and columns, so `style` then affects only the letter frame.
         """
         if not isinstance(paper, PAPERS[self.kind]):
             message = f"template of {self.kind} filled with {type(paper).__name__}"
@@ -91,7 +92,7 @@ class Template:
         )
 
 
-# what conditions leave behind: a nuisance when two versions are compared in Word
+# Conditions leave empty runs behind, which show up as noise when Word compares two versions.
 _EMPTY_RUN = re.compile(
     r"<w:r>(?:<w:rPr>(?:<(?!/w:rPr>)[^<]*+)*+</w:rPr>)?(?:<w:t[^>]*></w:t>|<w:t[^>]*/>)*</w:r>", re.DOTALL
 )
@@ -105,7 +106,7 @@ def _render(nodes: NodeList, paper: Paper) -> str:
 
 @cache
 def default_file(kind: str) -> bytes:
-    """The Word file of the default template, which an organiser can download and edit."""
+    """Return the default template as a Word file, which the office can download and edit."""
     return build_word_file(wording(kind))
 
 
@@ -117,12 +118,12 @@ def default_template(kind: str, subjects: str = DEPUTY) -> Template:
 
 
 def find_errors(kind: str, data: bytes) -> list[TemplateError]:
-    """All errors of an edited template. Raises NotATemplate."""
+    """Return all errors in an edited template. Raise `NotATemplate` if the file cannot be read as one."""
     return _compile(kind, data)[1]
 
 
 def compile_template(kind: str, data: bytes) -> Template:
-    """Raises NotATemplate or InvalidTemplate."""
+    """Return the compiled template. Raise `NotATemplate` if it is unreadable, or `InvalidTemplate` if it has errors."""
     template, errors = _compile(kind, data)
     if errors:
         raise InvalidTemplate(errors)
@@ -136,7 +137,7 @@ def _compile(kind: str, data: bytes) -> tuple[Template, list[TemplateError]]:
     errors: list[TemplateError] = []
     used: set[str] = set()
     for name, content in contents.items():
-        if name == CORE:  # written for every paper; an edited template holds the name of who edited it
+        if name == CORE:  # always rewritten, because an edited template holds its editor's name here
             parts.append((name, ()))
             continue
         match = _WITH_TEXT.fullmatch(name)

@@ -1,8 +1,8 @@
-"""Counts 字数 as Microsoft Word does.
+"""Counts words (字数) as Microsoft Word does. Start with `count`.
 
-The rule: 字数 = 中文字符 + 非中文单词. A 中文字符 is each Han, kana, Hangul, full-width or CJK sign;
-a 非中文单词 is a longest run of other signs that are not spaces, so a Chinese sign also ends a run.
-`classes.py` lists all cases, and how certain each is.
+The count is the number of Chinese characters plus the number of other words. Each Han, kana, Hangul, full-width or CJK
+character counts as one Chinese character. Any other run of characters counts as one word, which ends at a space or a
+Chinese character. `classes.py` lists all cases, and how certain each is.
 """
 
 from documents.wordcount.counter import Count, count

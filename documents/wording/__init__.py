@@ -1,8 +1,8 @@
-"""The wording of every paper: text files in this folder (syntax: documents/layout/markup.py).
+"""The fixed text of every paper, with one text file for each kind. `documents/layout/markup.py` defines the syntax.
 
-The line `[include KIND]` stands for the wording of another paper without the line that names its page.
-In `[table 9 25 66 or 8 40 52]` the second widths are for subjects whose names are longer than a person's.
-Nothing else differs with the subjects: their words come in through placeholders.
+The line `[include KIND]` inserts another paper's wording, without its first line, which names the page format. In
+`[table 9 25 66 or 8 40 52]`, the second set of column widths is used when the subjects are not people and so have
+longer names. All other differences between kinds of subject come from placeholders.
 """
 
 import re

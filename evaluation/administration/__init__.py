@@ -1,1 +1,1 @@
-"""Running an installation: accounts, the auditors' log, holidays and what was recorded for somebody."""
+"""The apps for running an installation: accounts, the audit log, holidays and entries made for other people."""

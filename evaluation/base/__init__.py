@@ -1,1 +1,1 @@
-"""What everything stands on: shared mechanisms, the reader of tables, the roster and cases."""
+"""The apps that all others build on: shared mechanisms (`core`), the table reader, the roster and cases."""

@@ -1,1 +1,1 @@
-"""What is made of the work and the cycle: points, appraisal, succession, statistics and public pages."""
+"""The apps that use deputies' work and evaluations: points, appraisal, succession, public pages and statistics."""

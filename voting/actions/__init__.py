@@ -1,1 +1,1 @@
-"""The actions of the vote, each as the chart in voting/states.py allows it."""
+"""The actions on a poll. `voting/states.py` shows in which state each is allowed."""

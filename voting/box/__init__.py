@@ -1,1 +1,1 @@
-"""The ballot box: how ballots are sealed, signed and stored until it is opened."""
+"""Encrypts, signs and stores ballots until the box is opened. Start with `sealing.py` and `store.py`."""

@@ -1,1 +1,1 @@
-"""Where the private keys of a ballot box are kept while its vote is open."""
+"""Stores the private keys of a ballot box, outside the database, while its poll is open. Start with `store.py`."""

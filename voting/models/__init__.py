@@ -1,4 +1,7 @@
-"""The tables of the vote. Those of the box (voting.models.ballot) are not exported: few modules may use them."""
+"""The models of the vote. Start with `poll.py`.
+
+The models of the ballot box (`voting.models.ballot`) are not re-exported, because few modules may use them.
+"""
 
 from voting.models import ballot as _box  # noqa: F401 - registers the models
 from voting.models.paper import ChannelCount, PaperEntry

@@ -1,1 +1,1 @@
-"""Paper ballots, as tellers enter them."""
+"""Lets tellers type in paper ballots, and compares the two entries of each. Start with `entries.py`."""

@@ -1,0 +1,1 @@
+"""Prepares the data that the vote's pages show."""

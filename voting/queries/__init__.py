@@ -1,0 +1,1 @@
+"""Queries on a poll's figures, results and tellers' entries."""

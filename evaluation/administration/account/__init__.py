@@ -1,1 +1,1 @@
-"""One's own account and its safeguards."""
+"""Signing in, two-factor authentication, account recovery and a user's own settings. Start with `urls.py`."""

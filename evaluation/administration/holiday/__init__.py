@@ -1,1 +1,1 @@
-"""Days off that an administrator enters."""
+"""Lets an administrator enter each year's public holidays and working weekends. Start with `actions.py`."""

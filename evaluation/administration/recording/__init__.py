@@ -1,1 +1,4 @@
-"""Pages about what the office recorded for somebody: the list, the scans, and the owner's dispute."""
+"""Pages about recordings, which are actions that the office entered on somebody's behalf.
+
+They list the recordings, show their scans, and let that person dispute one. Start with `urls.py`.
+"""

@@ -1,1 +1,4 @@
-"""What somebody raised and somebody must solve: its steps, promises and deadline."""
+"""The shared base of suggestions, voters' concerns and rectification items: their history, promises and deadlines.
+
+Start with `models.py`.
+"""

@@ -1,1 +1,4 @@
-"""Congresses, terms, deputies, voters and accounts."""
+"""Stores congresses, terms, deputies, voters and accounts, and previews and undoes the imports of every app.
+
+Start with `models/deputy.py` and `models/people.py`.
+"""

@@ -1,6 +1,7 @@
-"""Reads the tables that offices send, for every app: no database, no clock.
+"""Parses the tables that offices upload, for every app, without using the database or the clock.
 
-`sheets` turns a file into lines of cells, `lists` and `headers` find the lists in them, `lines` tells people from
-headings and totals, and `cells`, `names` and `days` read single values. `records` reads with these every kind of table
-that an importer declares as a `layouts.Layout`. What is wrong becomes a `Finding` with its place.
+Start with `records`, which reads any table that an importer describes with a `layouts.Layout`. It uses the other
+modules: `sheets` turns a file into worksheets of cells, `lists` and `headers` find the lists in them, `lines` separates
+people from headings and totals, and `cells`, `names` and `days` parse single values. Each problem is reported as a
+`Finding`, with its place in the file.
 """

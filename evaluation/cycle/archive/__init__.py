@@ -1,1 +1,4 @@
-"""Papers as they left the office, the report upward, and the sealed bundle of a year."""
+"""Keeps copies of issued papers, records the report to the higher body, and seals each year's archive bundle.
+
+Start with `models.py`, then `actions/copies.py` and `actions/seal_bundle.py`.
+"""

@@ -1,1 +1,4 @@
-"""Duty reports and their review."""
+"""Lets deputies write and submit their duty reports (述职报告), and reviewers accept or return them.
+
+Start with `models.py`, then `submit_report` in `actions.py`.
+"""

@@ -1,1 +1,4 @@
-"""工作评议: what a review of departments, officials or reports has beyond the stages of the yearly cycle."""
+"""Adds the steps that a review (工作评议) of departments, officials or reports needs beyond the yearly stages.
+
+Start with `states.py`, which lists those steps, and `actions.py`.
+"""

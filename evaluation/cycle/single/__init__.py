@@ -1,1 +1,4 @@
-"""A single meeting, from one page: the same plan, meeting, result and archive as in a whole year."""
+"""Sets up a single meeting from one page, using the same plan, meeting, result and archive as a whole year.
+
+Start with `outline.py`, which holds the page's answers, and `actions.py`.
+"""

@@ -1,1 +1,1 @@
-"""Resignations, by-elections and the change of term."""
+"""Handles deputies' resignations, by-elections and the change of term. Start with `models.py`."""

@@ -1,1 +1,1 @@
-"""Activities, attendance, and the record of what each deputy did."""
+"""Records activities, attendance and each deputy's other work. Start with `Activity` and `Record` in `models.py`."""

@@ -1,1 +1,1 @@
-"""Laws and other texts for deputies to read."""
+"""Stores laws and other texts for deputies to read, and records who has read them. Start with `models.py`."""

@@ -1,1 +1,4 @@
-"""Deputies' suggestions and motions, and their handling."""
+"""Tracks deputies' suggestions and motions from drafting to the unit's reply and the deputy's rating of it.
+
+Start with `models.py` and `transitions.py`.
+"""

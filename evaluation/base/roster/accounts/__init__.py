@@ -1,1 +1,1 @@
-"""Accounts and roles: passwords, personal links, and when a role lapses."""
+"""Helpers for accounts and roles: initial passwords, personal links, and the lapse of a role when its seat ends."""

@@ -1,1 +1,4 @@
-"""Computes the changes an import would make, so they can be previewed and then saved as shown."""
+"""Computes the changes that a roster import would make, so that they can be previewed and then saved as shown.
+
+Start with `preview.py`.
+"""

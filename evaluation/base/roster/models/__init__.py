@@ -1,3 +1,5 @@
+"""The roster's models. Start with `congress.py`, then `deputy.py` and `people.py`."""
+
 from evaluation.base.roster.models.congress import Congress, Constituency, Department, DeputyGroup, OtherTerm, Term
 from evaluation.base.roster.models.corrections import NameCorrection
 from evaluation.base.roster.models.deputy import Deputy, Mandate, PriorReport

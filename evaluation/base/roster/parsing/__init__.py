@@ -1,4 +1,7 @@
-"""Reads rosters of deputies and lists of voters with `evaluation.base.table_reader`: no database, no clock."""
+"""Parses rosters of deputies and lists of voters, without using the database or the clock.
+
+Start with `read_table`. It builds on `evaluation.base.table_reader`.
+"""
 
 from evaluation.base.roster.parsing.table import ParsedTable, ReadOptions, read_table
 from evaluation.base.table_reader.findings import Finding, Severity

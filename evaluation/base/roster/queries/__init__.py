@@ -1,1 +1,1 @@
-"""Roster queries. Every list of other people's data goes through `..._visible_to`."""
+"""Queries on the roster. Every list of other people's data must use one of the `..._visible_to` functions."""

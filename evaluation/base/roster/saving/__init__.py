@@ -1,1 +1,1 @@
-"""Writes what a preview showed. Called by actions only, inside their transaction."""
+"""Saves a previewed roster import (`rows.py`) and undoes it (`undoing.py`). Only actions call it, in a transaction."""

@@ -1,1 +1,1 @@
-"""What a sealed bundle holds, its index, and how long it is kept."""
+"""Assembles the contents and index of a sealed bundle, and decides how long it is kept. Start with `contents.py`."""

@@ -1,1 +1,1 @@
-"""Whether a paper that left the office, or an uploaded one, still says what the facts say."""
+"""Checks whether a sent or uploaded paper still agrees with the current data. Start with `outdated.py`."""

@@ -1,1 +1,1 @@
-"""Which papers are kept, in which version and under which date."""
+"""Decides which papers are filed, in which version and under which date. Start with `use.py` and `register.py`."""

@@ -1,1 +1,1 @@
-"""The forms of the archive's pages."""
+"""The forms for sealing, the house style, the typed sections of papers and the report upward."""

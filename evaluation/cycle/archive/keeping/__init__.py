@@ -1,1 +1,1 @@
-"""Which papers are final, and so are read from their kept copies."""
+"""Decides which papers are final, and so are served from their kept copies. Start with `steps.py`."""

@@ -1,1 +1,1 @@
-"""Papers as they go out: framed and numbered as letters, or together as a meeting's kit."""
+"""Prepares papers for sending: as numbered official letters (`issuing.py`), or as a zip for a meeting (`kit.py`)."""

@@ -1,1 +1,4 @@
-"""The papers about a whole year: the bulletin (通报) and the report upward (工作报告)."""
+"""Collects the facts for the papers about a whole year: the bulletin (通报) and the report upward (工作报告).
+
+Start with `year.py`.
+"""

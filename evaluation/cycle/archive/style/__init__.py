@@ -1,1 +1,1 @@
-"""An office's own wording and house style."""
+"""Applies an office's own Word templates (`templating.py`) and layout settings (`house_style.py`) to its papers."""

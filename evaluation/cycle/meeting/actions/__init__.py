@@ -1,1 +1,1 @@
-"""Every action of a meeting, by its one name."""
+"""Re-exports all actions on a meeting. Start with `prepare.py`, then `run_sheet.py` and `vote.py`."""

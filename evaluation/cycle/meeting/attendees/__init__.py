@@ -1,1 +1,1 @@
-"""Who belongs at a meeting, and who no longer does."""
+"""Works out who is invited to a meeting, and who must be taken off its lists. Start with `invitees.py`."""

@@ -1,1 +1,1 @@
-"""The forms of a meeting's pages."""
+"""The forms for setting up, changing and running a meeting. Start with `meeting.py`."""

@@ -1,4 +1,4 @@
-"""The tables of a meeting, and of its count where that was made by hand."""
+"""The models of a meeting (`meeting.py`), and of a vote that was counted by hand (`count.py`)."""
 
 from evaluation.cycle.meeting.models.count import Decision, Fault, RecordedRow, RecordedTally, way_of
 from evaluation.cycle.meeting.models.meeting import (

@@ -1,1 +1,1 @@
-"""From a meeting to the papers for the hall, and from its vote to the papers of the count."""
+"""Collects the facts for a meeting's papers, such as its notice, ballots and minutes. Start with `hall.py`."""

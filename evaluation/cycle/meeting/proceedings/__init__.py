@@ -1,1 +1,1 @@
-"""What happened at a meeting and who took part, as its minutes and other papers say it."""
+"""Works out what happened at a meeting and who took part, for its minutes and other papers. Start with `course.py`."""

@@ -1,1 +1,4 @@
-"""What `apps.py` connects to the roster, the plan and the vote, which cannot import a meeting."""
+"""Signal receivers and hooks for the roster, the earlier stages and the vote, which may not import this app.
+
+Start with the meeting's `apps.py`, which connects them.
+"""

@@ -1,1 +1,4 @@
-"""What a meeting must meet to count: its rules, its quorum and its place in the order of ratings."""
+"""Checks what a meeting needs in order to be valid: its rules, its quorum, and the order of a review's ratings.
+
+Start with `quorum.py`.
+"""

@@ -1,1 +1,1 @@
-"""What the steps of the run sheet (`meeting.steps`) check, and how a run-off goes on within them."""
+"""The checks before each step of the run sheet, and run-offs held within a meeting. `meeting.steps` lists the steps."""

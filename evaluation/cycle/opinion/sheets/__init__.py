@@ -1,1 +1,1 @@
-"""The columns of a list of opinions that is kept in Excel."""
+"""Defines the columns for importing opinions from an Excel worksheet."""

@@ -1,1 +1,1 @@
-"""Proposes the topic of an opinion, and whether it only praises."""
+"""Proposes a topic for an opinion from its keywords, and detects pure praise. Start with `proposals.py`."""

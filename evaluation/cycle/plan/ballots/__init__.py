@@ -1,1 +1,4 @@
-"""A plan's ballot and grading rule: the known ones, their words, and what they make of sample votes."""
+"""Predefined ballots and grading rules, their descriptions, and trials of a rule on sample votes.
+
+Start with `known_ballots.py` and `known_rules.py`.
+"""

@@ -1,1 +1,1 @@
-"""The facts of a plan's papers, and where every app registers its own."""
+"""Collects the facts for a plan's own papers (`scheme.py`). Every app registers its papers in `registry.py`."""

@@ -1,1 +1,1 @@
-"""What the pages of a plan say."""
+"""Prepares the data that a plan's pages show. Start with `plan.py`."""

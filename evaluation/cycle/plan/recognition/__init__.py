@@ -1,7 +1,7 @@
-"""Reads the rules of a scheme (实施方案) out of its text. Pure: no Django, no clock.
+"""Extracts a plan's rules from the text of an office's scheme (实施方案), without using Django or the clock.
 
-`recognise(clean(text), year)` tries one recogniser for each rule. What the text does not say is missing from the
-answer; what can mean several things keeps all of them, and people are asked. Nothing is guessed.
+Start with `recognise(clean(text), year)`, which tries one recogniser for each rule. A rule that the text does not state
+is left out. If a passage has several readings, all are returned, so that the clerk can choose.
 """
 
 from collections.abc import Mapping
@@ -32,7 +32,7 @@ from evaluation.cycle.plan.recognition.unused import Account
 
 __all__ = ["Fact", "Finding", "Recognised", "Sentence", "StageDays", "Unused", "basis_of", "clean", "recognise"]
 
-# by the parameter of the plan
+# Each key is a parameter of the plan.
 RECOGNISERS: Mapping[str, Recogniser] = {
     "legal_basis": items.basis,
     "approved_by": vocabulary.approved_by,
@@ -86,13 +86,16 @@ RECOGNISERS: Mapping[str, Recogniser] = {
     "rectify_within": rectify_within,
 }
 _ANY_YEAR, _MANY_RULES = 2025, 4
-# their recognisers settle for the best sign that they are offered
+# These recognisers accept weak evidence, so they are skipped if one of the product's own sentences gave the rule.
 _BY_WEAK_SIGNS = {"sequence", "reviewed_by", "meeting_name", "approved_by", "scale"}
 
 
 @dataclass(frozen=True)
 class Recognised:
-    """What a text says. `year`: the year that it is for, if it names one. `own`: this product's own sentences."""
+    """Everything that was recognised in a scheme's text.
+
+    `year` is the year that the text names, if any. `own` holds the sentences that this product itself generated.
+    """
 
     text: SchemeText
     year: int | None
@@ -103,7 +106,10 @@ class Recognised:
 
     @property
     def schemes(self) -> tuple[str, ...]:
-        """The titles, if the text holds several schemes: each with content items or several rules of its own."""
+        """Return the titles of the schemes if the text holds more than one, or else an empty tuple.
+
+        A part counts as a scheme if it has content items, or if it has several rules and is not an annex.
+        """
         lines = self.text.text.split("\n")
         starts = [at for at, line in enumerate(lines) if names_scheme(line)]
         titles: list[str] = []
@@ -116,12 +122,12 @@ class Recognised:
 
     @property
     def subjects(self) -> str:
-        """Their kind, if the text is a review's plan that this product wrote; otherwise empty."""
+        """Return the kind of subject if the text is a review's plan that this product generated, or else ""."""
         return reviewed(self.text)
 
     @cached_property
     def unused(self) -> tuple[Unused, ...]:
-        """The clauses that gave no rule, item or day."""
+        """Return the clauses from which no rule, content item or date was taken."""
         listed = {sentence.line for sentence in self.items.findings[0].sentences} if self.items else set()
         whole = {sentence for sentence in self.text.sentences if sentence.line in listed} | self.own
         if self.subjects:
@@ -130,7 +136,7 @@ class Recognised:
 
 
 def recognise(text: str, year: int) -> Recognised:
-    """Everything that the scheme says; `text` as `clean` returns it. Its days are moved to `year`."""
+    """Return the rules, content items and dates in a text from `clean`. The dates are moved to `year`."""
     scheme = SchemeText(text)
     listed = tuple(items.content_items(scheme))
     lines = frozenset(sentence.line for each in listed for sentence in each.sentences)
@@ -146,20 +152,24 @@ def recognise(text: str, year: int) -> Recognised:
 
 
 def _findings(scheme: SchemeText, listed: frozenset[int]) -> tuple[dict[str, list[Finding]], frozenset[Sentence]]:
-    """By parameter, and this product's own sentences. `listed`: the paragraphs that list what deputies report on."""
+    """Return the findings for each parameter, and the sentences that this product itself generated.
+
+    `listed` holds the numbers of the paragraphs that list what deputies report on.
+    """
     ballot, marking = own_ballot(scheme)
     grades = tuple(ballot["scale"].value) if "scale" in ballot else ()
     found, own = own_sentences(SchemeText(scheme.text, withheld=frozenset(marking), grades=grades))
     found |= {key: [finding] for key, finding in ballot.items()}
     own |= marking
     if any(group["weight"] != "0" for finding in found.get("voter_groups", ()) for group in finding.value):
-        found.pop("voters_name", None)  # it is the names of the groups
+        found.pop("voters_name", None)  # that finding is only the names of the groups
     rest = SchemeText(scheme.text, withheld=scheme.headings | own, grades=grades)
     offered = {
-        "stages": SchemeText(scheme.text, listed, rest.withheld),  # what a deputy reports on is no step of the office
+        "stages": SchemeText(scheme.text, listed, rest.withheld),  # a report's content items are not stages
         "demanded": SchemeText(scheme.text, listed),
         "channels": SchemeText(scheme.text, listed, scheme.headings),
-        "sequence": SchemeText(scheme.text, withheld=frozenset(own)),  # an agenda is a list of headings
+        # the headings are included, because an agenda consists of them
+        "sequence": SchemeText(scheme.text, withheld=frozenset(own)),
     }
     for key, recogniser in RECOGNISERS.items():
         if key not in found.keys() & _BY_WEAK_SIGNS:

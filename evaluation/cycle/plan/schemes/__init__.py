@@ -1,1 +1,1 @@
-"""The schemes (实施方案) from which plans start: those that ship, and an office's own text."""
+"""Loads the scheme (实施方案) that a plan starts from: a preset (`shipped.py`) or an office's text (`from_text.py`)."""

@@ -1,1 +1,1 @@
-"""Who reports under a plan, and who reviews each report."""
+"""Proposes who reports under a plan (`proposal.py`), and picks who reviews each report (`reviewers.py`)."""

@@ -1,1 +1,4 @@
-"""The sheet on which the office enters a whole stage: a row for each entry, and one save."""
+"""The shared entry sheet: a page on which the office enters a whole stage, a row for each entry, and saves once.
+
+Start with `forms.py`. The apps of the later stages build their entry sheets on it.
+"""

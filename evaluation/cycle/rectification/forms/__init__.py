@@ -1,1 +1,1 @@
-"""The forms of an item and of its steps."""
+"""The forms for editing a rectification item (`item.py`) and for taking its steps (`steps.py`)."""

@@ -1,1 +1,1 @@
-"""Rectification in papers: its own, those about results, and the report upward."""
+"""Collects the facts for the rectification papers (`items.py`), and the problems that other papers quote."""

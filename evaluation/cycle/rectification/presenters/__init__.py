@@ -1,1 +1,1 @@
-"""What the pages of rectification show."""
+"""Prepares the data for the page of one item (`item.py`) and for the lists of items (`lists.py`)."""

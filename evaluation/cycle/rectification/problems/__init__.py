@@ -1,1 +1,4 @@
-"""The problems that were raised about a subject: their sources, their wording and their counts."""
+"""Gathers the problems that were raised about a subject, with their sources, wording and totals.
+
+Start with `account.py`, from which all papers, pages and statistics take their numbers.
+"""

@@ -1,1 +1,1 @@
-"""The sheets on which the office enters the measures of a whole plan, and their progress."""
+"""The entry sheets on which the office records a whole plan's measures (`measures.py`) and progress (`progress.py`)."""

@@ -1,1 +1,1 @@
-"""The pages of rectification."""
+"""The views for rectification items and lists. Start with `items.py`; the entry sheets have `sheets/views.py`."""

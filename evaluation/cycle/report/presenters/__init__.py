@@ -1,1 +1,1 @@
-"""What pages show about reports."""
+"""Prepares the data for a report's pages (`report.py`) and for the comments on its passages (`passages.py`)."""

@@ -1,1 +1,1 @@
-"""The sheet on which the reports of a plan are received and reviewed."""
+"""The entry sheet on which the office receives and reviews all reports of a plan. Start with `entries.py`."""

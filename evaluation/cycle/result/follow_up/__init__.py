@@ -1,1 +1,1 @@
-"""What follows a result: a talk after a poor one, and publication after the meeting."""
+"""Records the talk after a poor result, and the publication of results after the meeting. Start with `actions.py`."""

@@ -1,1 +1,1 @@
-"""From a signed count to results, and back when one is withdrawn."""
+"""Creates results from a signed count, and removes them when the count is withdrawn. Start with `from_count.py`."""

@@ -1,1 +1,1 @@
-"""The papers about results."""
+"""Collects the facts for the papers about results, such as the feedback letter. Start with `results.py`."""

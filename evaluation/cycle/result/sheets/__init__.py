@@ -1,1 +1,1 @@
-"""Reads a count out of a file: totals by grade, or score sheets. `reader` is the way in."""
+"""Parses a count from an uploaded workbook: totals by grade, or scored ballots. Start with `reader.py`."""

@@ -1,1 +1,4 @@
-"""The recorded tally: a vote that was counted by hand is typed or uploaded, checked, recorded and corrected."""
+"""Records a vote that was counted by hand. The office types or uploads the signed tally sheet, and can correct it.
+
+Start with `form.py` and `actions.py`.
+"""

@@ -1,1 +1,4 @@
-"""The sheet on which the results of a plan are recorded as told, with their letters beside it."""
+"""The entry sheet on which the office records that deputies were told their results and given their letters.
+
+Start with `sheet.py`.
+"""

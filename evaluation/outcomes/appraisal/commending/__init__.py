@@ -1,1 +1,1 @@
-"""Outstanding deputies (优秀代表): people choose them from a ranked list, and the office records their choice."""
+"""Records which deputies a meeting chose as outstanding (优秀代表) from a ranked list. Start with `candidates.py`."""

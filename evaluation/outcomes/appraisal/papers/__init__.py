@@ -1,1 +1,1 @@
-"""The duty file, and the papers about an appraisal's results."""
+"""Collects the facts for a deputy's duty file (`duty_files.py`) and for the appraisal's papers (`results.py`)."""

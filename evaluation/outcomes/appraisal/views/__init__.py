@@ -1,1 +1,1 @@
-"""The pages of an appraisal."""
+"""The views for the yearly appraisal. Start with `yearly.py`."""

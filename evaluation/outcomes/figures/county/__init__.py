@@ -1,1 +1,4 @@
-"""A county and its towns: the list of towns, an office's year as its return, and the sum of the returns."""
+"""Lists a county's towns, turns an office's own year into a return, and adds the returns up.
+
+Start with `account.py`. `disclosure.py` decides which results may leave an office.
+"""

@@ -1,1 +1,4 @@
-"""The return (述职评议情况统计表) that an office sends up for a year: what it says, its workbook and its way in."""
+"""The yearly return (述职评议情况统计表) that an office sends to the congress above it.
+
+Start with `contents.py`, which defines its data. `workbook.py` writes it as an Excel file, and `reading` parses one.
+"""

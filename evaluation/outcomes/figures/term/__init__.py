@@ -1,4 +1,6 @@
-"""A whole term: the table of all deputies by year (届内履职一览表), and the office's list of earlier reports.
+"""Builds the table of all deputies' reports in a term (届内履职一览表), and imports the office's list of earlier
+reports.
 
-`account` has rows and coverage; `tables` and `papers` show them. `columns` reads the list; `actions` saves it.
+Start with `account`, which computes the rows and the coverage; `tables` and `papers` show them. `columns` parses the
+imported list, and `actions` saves it.
 """

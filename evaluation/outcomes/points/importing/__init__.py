@@ -1,1 +1,4 @@
-"""Reads a ledger that is to be kept, and compares it with what is on record."""
+"""Parses an office's Excel ledger of deputies' work for import, and compares it with the stored duty records.
+
+Start with `kept_files.py`, which defines the columns.
+"""

@@ -1,1 +1,1 @@
-"""The append-only ledger of points, and the duty facts from which it is counted."""
+"""Keeps the append-only ledger of points, and gathers the duty facts that earn them. Start with `posting.py`."""

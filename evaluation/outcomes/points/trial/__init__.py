@@ -1,1 +1,1 @@
-"""Scores a ledger or a draft table without saving anything."""
+"""Scores an Excel ledger (`replay.py`) or tries a draft points table (`comparing.py`), without saving anything."""

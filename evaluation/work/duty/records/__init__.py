@@ -1,1 +1,1 @@
-"""How a duty record is added, and to which mandate it belongs."""
+"""Lets other apps add duty records (`adding.py`), and finds the mandate that a record belongs to (`mandates.py`)."""

@@ -1,1 +1,1 @@
-"""What follows from a concern: its title, whom it names, and its station's sums."""
+"""Helpers for voters' concerns: deriving a title, detecting names, erasing personal data and updating yearly totals."""

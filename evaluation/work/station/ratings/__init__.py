@@ -1,1 +1,1 @@
-"""The yearly star rating of stations."""
+"""Computes the yearly star rating of stations. Start with `stars.py`."""

@@ -1,1 +1,4 @@
-"""The figures of a year's suggestions: in all, by unit, and for a higher congress."""
+"""Computes a year's statistics on suggestions: in total, by handling unit, and for a higher congress.
+
+Start with `yearly.py`.
+"""

@@ -1,1 +1,1 @@
-"""The papers about one suggestion, and the report on a year's."""
+"""Collects the facts for the papers about suggestions (`suggestions.py`) and the yearly report (`yearly_report.py`)."""

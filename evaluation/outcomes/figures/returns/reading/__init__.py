@@ -1,6 +1,7 @@
-"""Reads returns, in our layout or an office's own, with the reader of all tables. No database, no clock.
+"""Parses uploaded returns, in the product's layout or an office's own, without using the database or the clock.
 
-`parts` finds what a sheet says outside its tables, `tables` reads their rows, `one_office` makes a return of an
-office's rows, `assembling` finds the returns of a file, and `files` does so for everything that was dropped at once.
-`merged` counts a merged cell once, and `enclosures` tells a 活动总结 from a return.
+Start with `files`, which handles all files of one upload, and `assembling`, which finds the returns in one file.
+`parts` reads the text outside a worksheet's tables, `tables` reads their rows, and `one_office` turns one office's rows
+into a return. `merged` counts a merged cell only once, and `enclosures` recognises files that are not returns, such as
+a 活动总结.
 """

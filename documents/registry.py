@@ -6,14 +6,14 @@ T = TypeVar("T")
 
 
 class Registry(dict[str, T]):
-    """What higher apps have registered for one purpose, in the order of registration.
+    """The functions that higher apps have registered for one hook, in the order of registration.
 
-    An app declares its registries in its `hooks.py`. A function is added with `register`. Anything that is looked up
-    by a name is assigned to that name.
+    An app declares its registries in its `hooks.py`. Add a function with `register`, or assign it to a key if callers
+    look it up by name.
     """
 
     def __init__(self, default: T | None = None) -> None:
-        """`default` answers for as long as nothing is registered."""
+        """Create an empty registry. `answer` returns `default` for as long as nothing is registered."""
         super().__init__()
         self.default = default
 
@@ -26,7 +26,7 @@ class Registry(dict[str, T]):
 
     @property
     def answer(self) -> T:
-        """The registered function, for a hook that exactly one app answers."""
+        """Return the only registered function, or else the default. Use it for a hook that exactly one app answers."""
         if not self and self.default is not None:
             return self.default
         if len(self) != 1:

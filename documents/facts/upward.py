@@ -1,4 +1,4 @@
-"""Facts of the papers that end the year: 测评结果通报, 报主席团（常委会）报告, 归档目录."""
+"""The facts of the papers that end a year: the bulletin, the report upward and the archive's index."""
 
 from dataclasses import dataclass, replace
 from datetime import date
@@ -23,7 +23,7 @@ from documents.statements.substance import NO_DUTY, DutyTotals
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ReportedRow:
-    """One deputy's year in a line."""
+    """One deputy's row in the table of a year's results."""
 
     name: Annotated[str, P("姓名", "deputy")]
     post: Annotated[str, P("单位职务", "employer and job title; may be empty")]
@@ -49,27 +49,28 @@ class MeasureRow:
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class Coverage:
-    """`seated`: all whom the plan asks to report in the term. `heard`: those of them who have, with this year's.
+    """How many deputies have reported in the term.
 
-    `knows_the_term`: its earlier years are on record, so that the others are known not to have reported.
+    `seated` counts all who are due to report in the term, and `heard` those who have, including this year.
+    `knows_the_term` is true if the term's earlier years are on record, so that the rest are known not to have reported.
     """
 
     deputies: str
     seated: int
     heard: int
     knows_the_term: bool = True
-    has_years_left: bool = True  # in the term, for the others to report
+    has_years_left: bool = True  # the term has years left in which the rest can report
     since: int = 0  # the first year on record
-    made_up: int = 0  # of this year's, those who were deferred last year
+    made_up: int = 0  # how many of this year's deputies had been deferred last year
     is_term_over: bool = False
-    has_changed: bool = False  # another number of deputies is in office on the report's day
-    is_asked: bool = True  # a rule of the plan has every deputy report
-    heard_and_left: int = 0  # who reported in the term and are no longer among the `seated`
+    has_changed: bool = False  # the number of deputies in office differs on the report's day
+    is_asked: bool = True  # the plan requires every deputy to report
+    heard_and_left: int = 0  # deputies who reported in the term, but are no longer among `seated`
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class EarlierMeasures:
-    """What became of last year's rectification items. `has_older`: some come from the years before it."""
+    """What became of last year's rectification items. `has_older` is true if some are from even earlier years."""
 
     counts: ProblemCounts
     has_older: bool = False
@@ -85,7 +86,7 @@ class DeferredRow:
 
     name: Annotated[str, P("姓名", "deputy")]
     reason: Annotated[str, P("原因", "reason")]
-    with_term: bool = False  # the term ended first; they may well have been elected again
+    with_term: bool = False  # the term ended before the deputy's turn; they may have been re-elected
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -118,7 +119,7 @@ class OpenRow:
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OfYear(OfRound):
-    """A paper that tells the results of the whole round."""
+    """The base for papers that give the results of a whole plan."""
 
     meetings: Annotated[int, P("会议场数", "meetings held")]
     first_on: Annotated[date | None, P("首场日期", "date of the first meeting; empty until it is held")]
@@ -141,7 +142,8 @@ class OfYear(OfRound):
     title: Annotated[str, P("会议名称", "name of a single meeting; empty for a year's plan")] = ""
     correction: Annotated[str, P("更正说明", "note on corrections and run-offs; may be empty")] = ""
     unnamed: int = 0  # results that are counted, but are private and so not among `results`
-    rate_base: tuple[int, str] = (0, "")  # what a rate of the votes is a share of, and its name; 0: the valid votes
+    # the denominator for shares of the votes, and its name; 0 means the valid votes
+    rate_base: tuple[int, str] = (0, "")
 
     @property
     def deputy_count(self) -> Annotated[int, P("代表人数", "number of deputies who reported")]:
@@ -190,11 +192,12 @@ class JoinedMeeting:
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class StatedYear:
-    """The figures of the office's return that stand in place of the recorded ones."""
+    """The figures that the office typed for its return, which the report uses instead of the recorded ones."""
 
     meetings: int | None = None
     voters: int | None = None
-    levels: tuple[tuple[str, int | None, int | None, int | None], ...] = ()  # congress; seated, reported, in the term
+    # for each congress: its name, and the deputies seated, reported this year and reported in the term
+    levels: tuple[tuple[str, int | None, int | None, int | None], ...] = ()
     problems: tuple[int | None, int | None] | None = None  # raised and solved
 
     @property
@@ -204,7 +207,7 @@ class StatedYear:
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class PresidiumReport(OfYear):
-    """报主席团（常委会）报告: the whole round, reported upward."""
+    """The report upward (报主席团（常委会）报告) on a whole plan."""
 
     addressee: Annotated[str, P("主送单位", "addressee")]
     reporter: Annotated[str, P("报告单位", "body that reports and signs")]
@@ -238,40 +241,40 @@ class PresidiumReport(OfYear):
     reasons: Annotated[str, P("未列入整改", "the problems not taken up, and why; may be empty")] = ""
     table_note: Annotated[str, P("附表说明", "which problems in the table need no sign-off; may be empty")] = ""
     joined: tuple[JoinedMeeting, ...] = ()
-    opinions_apart: int = 0  # accepted, and not printed
-    opinions_waiting: int = 0  # likewise
-    letters: int = 0  # who got a letter, as far as that is on record
-    upheld: int = 0  # of those disputed
+    opinions_apart: int = 0  # accepted as an argument, but not printed
+    opinions_waiting: int = 0  # accepted as an argument, but not printed
+    letters: int = 0  # how many subjects are recorded as having received a letter
+    upheld: int = 0  # how many of the disputed sign-offs were upheld
     has_list: bool = True  # the plan has a rectification stage
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
-    has_letterhead: bool = True  # who reports has one
-    constituencies: tuple[str, ...] = ()  # where each held its own meeting
+    has_letterhead: bool = True  # the reporting body has a letterhead
+    constituencies: tuple[str, ...] = ()  # set if each constituency held its own meeting
     has_private_names: bool = False  # the office chose to name the addressee's own deputies
     due: int = 0  # voters expected across all meetings; 0: not known
     all_told_in_hall: bool = False  # every recorded tally says that its results were announced at the meeting
     rule: str = ""  # how projects were chosen, in words
-    poor: tuple[upward.PoorResult, ...] = ()  # told to the office's own body
+    poor: tuple[upward.PoorResult, ...] = ()  # only in a report to the office's own body
     investigated: int = 0  # subjects of a review that have an investigation report
     coverage: Coverage | None = None
-    levels: tuple[tuple[str, int], ...] = ()  # of those who reported, where they differ
-    handed_in: int = 0  # written reports
-    on_time: bool = False  # all of them by the plan's day
-    scheme: str = ""  # the plan's title in its marks
+    levels: tuple[tuple[str, int], ...] = ()  # how many reported at each level, if the levels differ
+    handed_in: int = 0  # the number of written reports submitted
+    on_time: bool = False  # all written reports met the plan's deadline
+    scheme: str = ""  # the plan's title, in title marks (《》)
     planned_on: date | None = None  # if all measures were drawn up on one day
-    praise: int = 0  # of the opinions
+    praise: int = 0  # how many of the opinions are praise
     complaints: int = 0
-    carried_opinions: int = 0  # of the opinions, those that were collected in an earlier year
-    about_absent: int = 0  # of the opinions, those about subjects who left the list
-    voiced: int = 0  # in the hall and on ballots
-    on_ballots: int = 0  # of those
-    referred: int = 0  # of the opinions, those that went to another body
+    carried_opinions: int = 0  # how many of the opinions were collected in an earlier year
+    about_absent: int = 0  # how many of the opinions are about subjects who left the list
+    voiced: int = 0  # the number of remarks at meetings and comments on ballots
+    on_ballots: int = 0  # how many of `voiced` were on ballots
+    referred: int = 0  # how many of the opinions were referred to another body
     voiced_referred: int = 0
     has_late_opinion: bool = False  # not all opinions were heard before the day of their subject's meeting
-    problems_raised: int = 0  # among the opinions and what was voiced
+    problems_raised: int = 0  # the number of problems among the opinions, remarks and comments
     problems_referred: int = 0
-    problems_set_aside: int = 0  # after a letter gave them
+    problems_set_aside: int = 0  # problems that were set aside after a letter had passed them on
     told_on: date | None = None  # if everybody was told on one day
-    chosen: tuple[str, ...] = ()  # projects, once that is public
+    chosen: tuple[str, ...] = ()  # the chosen projects, once the choice is public
     planned: int = 0  # subjects who drew up measures in this year
     unplanned: int = 0  # problems that await their measure
     self_found: int = 0
@@ -279,22 +282,25 @@ class PresidiumReport(OfYear):
     reopened: int = 0  # problems on which work was resumed, as a voter said that they were not solved
     earlier: EarlierMeasures | None = None
     overdue: int = 0  # open problems whose deadline lies before the report's day
-    measures_due: date | None = None  # the last deadline of the others, if each has one
+    measures_due: date | None = None  # the last deadline of the open problems that are not overdue, if each has one
     measures: Annotated[tuple[MeasureRow, ...], P("整改清单", "problems and measures; empty for an outside body")] = ()
     stated: StatedYear = StatedYear()
-    publications: tuple[upward.Published, ...] = ()  # up to the report's day
-    categories: tuple[tuple[str, int], ...] = ()  # of those who reported, if each has one
-    guests: tuple[str, ...] = ()  # who came on invitation
+    publications: tuple[upward.Published, ...] = ()  # those made up to the report's day
+    categories: tuple[tuple[str, int], ...] = ()  # how many reported in each category, if everybody has one
+    guests: tuple[str, ...] = ()  # the invited guests who came
     items: tuple[str, ...] = ()  # what the plan asks every report to cover
     duty: DutyTotals = NO_DUTY
-    comments: tuple[SpeechRow, ...] = ()  # of leaders, with their words
+    comments: tuple[SpeechRow, ...] = ()  # the leaders' comments, with their text
     use_of_result: str = ""  # as the plan states it
     outstanding: Choice | None = None
     tells_substance = True
 
     @property
     def is_of_a_hearing(self) -> bool:
-        """Whether a committee only heard and rated deputies. Its report tells of their work, and has no 主要做法."""
+        """Return whether a committee only heard and rated deputies, without opinions or rectification.
+
+        Such a report describes the deputies' work, and has no section on methods (主要做法).
+        """
         shared = self.round
         has_more_steps = shared.collects or shared.rectifies
         return shared.by_committee and shared.about_deputies and shared.has_plan and not has_more_steps
@@ -309,7 +315,7 @@ class PresidiumReport(OfYear):
 
     @property
     def parts(self) -> Annotated[tuple[PartRow, ...], P("各部分", "the numbered parts, with what the office typed")]:
-        """For a template that opens with the head counts and has one annex."""
+        """Return the numbered parts for a template whose opening has the head counts, and which has one annex."""
         return upward.parts(replace(self, measures=()))
 
     @property
@@ -340,7 +346,7 @@ class PresidiumReport(OfYear):
 
     @property
     def in_title(self) -> Annotated[str, P("标题单位", "who reports, where the title names it; may be empty")]:
-        """A town's presidium, whose title would otherwise be that of every town."""
+        """Return the name of a town's presidium for the title, which would otherwise be the same in every town."""
         return self.reporter if self.reporter.endswith("主席团") and not self.title else ""
 
     @property
@@ -349,11 +355,11 @@ class PresidiumReport(OfYear):
         return upward.joined_said(self.joined, max(self.deputy_count, others))
 
     def as_unsent(self) -> "PresidiumReport":
-        """Until it has a day it speaks of the present, so progress makes it false."""
+        """Return the facts by which an unsent print is compared. An undated report is outdated by later progress."""
         return self.without_progress() if self.made_on else replace(self, archived=False)
 
     def without_progress(self) -> "PresidiumReport":
-        """What became of the problems, the talks, the roster and the archive. The problems that it names stay."""
+        """Return the facts without what changes after sending: progress on problems, talks, roster and archive."""
         return replace(
             self,
             problems=0,
@@ -437,7 +443,7 @@ class PresidiumReport(OfYear):
         counts = ProblemCounts(
             solved=self.closed, still_open=self.in_hand, **{name: getattr(self, name) for name in names}
         )
-        if self.measured == self.problems:  # all of them are open, and one sentence says so
+        if self.measured == self.problems:  # all problems are open with a measure, which takes one sentence
             counts = ProblemCounts(measured=self.measured)
         return problems_accounted(
             counts,
@@ -470,7 +476,7 @@ class PresidiumReport(OfYear):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ResultBulletin(OfYear):
-    """测评结果通报: the announced results, for everybody; also the text for a notice board or the press."""
+    """The public bulletin of results (测评结果通报), which also serves for a notice board or the press."""
 
     rule: Annotated[str, P("等次认定", "the grading rule and its base in words; may be empty")] = ""
     use_of_result: Annotated[str, P("结果运用", "what the result is used for; may be empty")] = ""
@@ -483,11 +489,11 @@ class ResultBulletin(OfYear):
         return upward.joined_said(self.joined, self.deputy_count + self.unpublished - self.unnamed)
 
     def without_progress(self) -> "ResultBulletin":
-        """Return it without the number of results that wait: later meetings add to that."""
+        """Return the facts without the number of unpublished results, which later meetings change."""
         return replace(self, unpublished=0)
 
     def as_unsent(self) -> "ResultBulletin":
-        """Return it whole: until it goes out, it speaks of the present."""
+        """Return the facts unchanged, because an unsent bulletin must be up to date in every detail."""
         return self
 
     def sections(self) -> tuple[Section, ...]:
@@ -499,7 +505,7 @@ class ResultBulletin(OfYear):
 
     @property
     def heading(self) -> Annotated[str, P("通报标题", "title of the bulletin")]:
-        """At a session the presidium that signs bears the meeting's name already."""
+        """Return the title. At a session it omits the meeting's name, which the presidium's name already contains."""
         shared = self.round
         body = shared.issuer if shared.at_session else shared.organiser
         is_named = self.title and not shared.at_session
@@ -536,7 +542,7 @@ class ArchiveRow:
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ArchiveIndex(OfRound):
-    """归档文件目录."""
+    """The index of an archive bundle (归档文件目录)."""
 
     retention: Annotated[str, P("保管期限", "retention class, or 全部 for a mixed index")]
     rows: Annotated[tuple[ArchiveRow, ...], P("归档文件", "items in order")]

@@ -1,4 +1,4 @@
-"""What the report to a presidium, a committee or a higher body tells of a plan."""
+"""Builds the Chinese sentences of the report upward, which goes to a presidium, a committee or a higher body."""
 
 import re
 from collections import Counter
@@ -32,13 +32,13 @@ if TYPE_CHECKING:
     from documents.facts import DeferredRow, PresidiumReport
     from documents.facts.upward import JoinedMeeting, ObjectionRow
 
-NAMED_PROBLEMS = 3  # where an annex lists them all
+NAMED_PROBLEMS = 3  # how many problems the text names if an annex lists them all
 NAMED_UNITS = 8
 SHARES = {Fraction(1, 2): "一半", Fraction(1, 3): "三分之一", Fraction(1, 4): "四分之一", Fraction(1, 5): "五分之一"}
 
 
 class PoorResult(NamedTuple):
-    """`grade`: empty unless that is what makes it poor."""
+    """A subject with a poor result. `grade` is set only if the grade is what makes the result poor."""
 
     name: str
     grade: str = ""
@@ -46,7 +46,7 @@ class PoorResult(NamedTuple):
 
 
 class Published(NamedTuple):
-    """One publication after the meeting. `way`: in the office's words."""
+    """A publication of results after the meeting. `way` says how, in the office's own words."""
 
     day: date
     way: str
@@ -54,17 +54,21 @@ class Published(NamedTuple):
 
 
 def parts(report: "PresidiumReport", *, with_head_counts: bool = False) -> tuple[PartRow, ...]:
-    """Results and the account of problems stand outside what is typed.
+    """Return the report's numbered parts. Results and problem counts are always generated, even beside typed text.
 
-    `with_head_counts`: they do not stand in the opening.
+    Set `with_head_counts` to include the numbers of voters and ballots, if the opening does not give them.
     """
-    words, came, cast = report.round.words, _came(report) * with_head_counts, _cast(report) * with_head_counts
-    # "the problems above" are all kinds only if the draft stands and names them all
+    words, came, cast = (
+        report.round.words,
+        _voters_present(report) * with_head_counts,
+        _ballots_cast(report) * with_head_counts,
+    )
+    # The text may say how many kinds “the problems above” are only if it is the generated draft and names them all.
     is_partial = "problems" in dict(report.typed_sections) or _named_problems(report) != report.main_problems
     is_partial = is_partial or bool(report.substance.opinions)
     account = (replace(report, kinds=0) if is_partial else report).account
     account += ("已登记的问题见附件2。" if report.stated.problems else "详见附件2。") * bool(report.measures)
-    coverage = _whole_year(report) + _so_far(report)
+    coverage = _whole_year(report) + _term_coverage(report)
     basics = _who_reported(report) + came + coverage
     results = (f"{words.vote}结果", paragraphs(_results(report, cast), _comments(report), _after_the_results(report)))
     if report.is_of_a_hearing:
@@ -81,7 +85,7 @@ def parts(report: "PresidiumReport", *, with_head_counts: bool = False) -> tuple
             ("取得的成效", report.text_of("effects")),
             (
                 "主要问题和整改安排" if account and report.has_list else "主要问题",
-                paragraphs(report.text_of("problems"), _put_away(report) + account),
+                paragraphs(report.text_of("problems"), _referred_or_set_aside(report) + account),
             ),
             ("往年问题整改情况", earlier_measures(report.earlier)),
             ("和".join(["结果运用"] * bool(use) + ["下一步打算"] * bool(steps)), paragraphs(use, steps)),
@@ -94,14 +98,14 @@ def _guests(report: "PresidiumReport") -> str:
 
 
 def _work_done(report: "PresidiumReport") -> str:
-    """Return what the deputies did. What their reports covered is no part by itself."""
+    """Return the part on what the deputies did, or "" if only the topics of their reports are known."""
     who = f"{report.deputy_count}名代表"
     done = duty_done(who, report.duty) + examples(report.round, report.substance.cited)
     return done and reported_on(report.items, report.deputy_count) * report.is_of_a_hearing + done
 
 
 def _hearing(report: "PresidiumReport", ballots: str) -> str:
-    """Return the vote, then what was said, then what followed. A count of remarks would say nothing."""
+    """Return the paragraphs on a committee's hearing: the vote, the opinions given, and what followed."""
     voted = _at_the_meeting(replace(report, voiced=0, on_ballots=0))
     said = main_opinions(report.substance.opinions, during="评议中") + _comments(report)
     return paragraphs(voted + _results(report, ballots), said, _followed_up(report), _after_the_results(report))
@@ -118,8 +122,8 @@ def use_of_results(report: "PresidiumReport") -> str:
     return use + commendation.chosen(report.outstanding)
 
 
-def _put_away(report: "PresidiumReport") -> str:
-    """Why the account has fewer problems than were raised."""
+def _referred_or_set_aside(report: "PresidiumReport") -> str:
+    """Return the sentence on problems that were referred or set aside, and so are missing from the problem counts."""
     ends = referred_among(report.problems_referred, report.problems_set_aside)
     return ends and f"各方面提出的问题和建议共{report.problems_raised}条{ends}。"
 
@@ -130,7 +134,7 @@ def _percent(part: int, whole: int) -> str:
 
 
 def _who_reported(report: "PresidiumReport") -> str:
-    """Deputies by their share of all and their levels; a few units by name."""
+    """Return who reported: deputies by number, share and level, or a few departments by name."""
     count, coverage = report.deputy_count, report.coverage
     if subjects_of(report.round) == "department" and 0 < len(report.results) == report.rated_count <= NAMED_UNITS:
         return f"接受评议的是{in_a_row(row.name for row in report.results)}。"
@@ -168,7 +172,7 @@ def _counted(figures: tuple[tuple[str, int | None], ...]) -> str:
     return "，".join(words.replace("{}", str(count), 1) for words, count in figures if count)
 
 
-def _so_far(report: "PresidiumReport") -> str:
+def _term_coverage(report: "PresidiumReport") -> str:
     coverage = report.coverage
     if not coverage:
         return ""
@@ -185,7 +189,7 @@ def _so_far(report: "PresidiumReport") -> str:
 
 
 def methods(report: "PresidiumReport") -> str:
-    """Before, at and after the meeting, as far as there are rows."""
+    """Return the section on methods (主要做法): what is recorded as done before, at and after the meeting."""
     if report.is_of_a_hearing:
         return ""
     shared, words = report.round, report.round.words
@@ -197,7 +201,7 @@ def methods(report: "PresidiumReport") -> str:
     )
     done = [(lead, said) for lead, said in steps if said]
     if len(done) == 1 and not shared.has_plan and done[0][0] == at_meeting and not (report.answered or report.voiced):
-        return ""  # the opening has said as much
+        return ""  # it would only repeat the opening
     leads = (f"（{numeral}）{lead}。" * (len(done) > 1) for numeral, (lead, _said) in zip(NUMERALS, done, strict=False))
     return paragraphs(*(lead + said for lead, (_lead, said) in zip(leads, done, strict=True)))
 
@@ -220,7 +224,7 @@ def _spoke(report: "PresidiumReport") -> bool:
 
 
 def _at_the_meeting(report: "PresidiumReport") -> str:
-    """A signed sheet does not show that the vote was secret; a plan lays it down."""
+    """Return what happened at the meeting. The vote is called secret unless a tally sheet is the only evidence."""
     shared, words = report.round, report.round.words
     if not report.rated_count:
         return ""
@@ -262,7 +266,7 @@ def _in_the_year(report: "PresidiumReport", day: date) -> str:
 
 
 def effects(report: "PresidiumReport") -> str:
-    """Only what was signed off is known to be an effect."""
+    """Return the section on effects (取得的成效), which is empty unless all problems were solved."""
     return "评议中提出的问题，已全部整改到位。" * _all_solved(report)
 
 
@@ -286,7 +290,10 @@ def main_problems(report: "PresidiumReport") -> str:
 
 
 def next_steps(report: "PresidiumReport") -> str:
-    """The stock intent follows private results whatever they are, so that it gives no poor one away."""
+    """Return the section on next steps (下一步打算).
+
+    The general sentence on using the results follows any private results, good or poor, so that it reveals none.
+    """
     words, coverage = report.round.words, report.coverage
     steps = [*report.next_steps]
     measured, is_open = report.measured, report.in_hand > report.measured
@@ -314,12 +321,12 @@ def _poor(report: "PresidiumReport") -> str:
 
 
 def meetings_held(report: "PresidiumReport") -> str:
-    """Who held which meetings, who voted there, and the ballots of all of them."""
-    return occasion(report) + _came(report) + _cast(report)
+    """Return the sentences on who held which meetings, who voted, and how many ballots were cast."""
+    return occasion(report) + _voters_present(report) + _ballots_cast(report)
 
 
 def occasion(report: "PresidiumReport") -> str:
-    """Who held which meetings, and what for."""
+    """Return the opening sentence: who held which meetings, and for what purpose."""
     shared, words = report.round, report.round.words
     if not report.rated_count and report.stated.reported:
         return f"本年度组织开展了代表{words.review}工作。"
@@ -339,7 +346,7 @@ def occasion(report: "PresidiumReport") -> str:
 
 
 def _groups(report: "PresidiumReport") -> str:
-    """By their number, where each held one meeting."""
+    """Return the phrase for the groups that held meetings, with their number if each held exactly one."""
     groups = {row.group for row in report.results}
     is_known = all(groups) and not report.unnamed and len(groups) == report.meetings > 1
     return f"{f'{len(groups)}个' if is_known else '各'}代表小组分别"
@@ -349,7 +356,7 @@ def _convener(report: "PresidiumReport") -> str:
     return "常委会" if report.to_convener and report.round.approver == "常委会" else report.round.organiser
 
 
-def _came(report: "PresidiumReport") -> str:
+def _voters_present(report: "PresidiumReport") -> str:
     shared = report.round
     if not (report.rated_count and report.issued):
         return ""
@@ -362,7 +369,7 @@ def _came(report: "PresidiumReport") -> str:
     return f"{shared.counted_halls or scope}{came}。{session_fell_short(shared, report.due, report.present)}"
 
 
-def _cast(report: "PresidiumReport") -> str:
+def _ballots_cast(report: "PresidiumReport") -> str:
     if not (report.rated_count and report.issued):
         return ""
     ballots = f"发出{report.round.words.ballot}{report.issued}张，收回{report.returned}张"
@@ -380,7 +387,7 @@ def _business(report: "PresidiumReport") -> str:
 
 
 def course(report: "PresidiumReport") -> str:
-    """From the opinions to the results in one paragraph, for a template without the numbered parts."""
+    """Return one paragraph from the opinions to the results, for a template without the numbered parts."""
     done = report.text_of("methods").replace("\n", "")
     if report.is_of_a_hearing and not done:
         done = _prepared(report) + _at_the_meeting(report) + _followed_up(report)
@@ -407,7 +414,7 @@ def _prepared(report: "PresidiumReport") -> str:
 
 
 def _about_whom(report: "PresidiumReport") -> str:
-    """Set apart the opinions about those who left the list, which no paper about a meeting counts."""
+    """Return how many opinions are about subjects who left the list. The papers of a meeting do not count those."""
     words, others = report.round.words, report.opinions - report.about_absent
     if not report.about_absent:
         return ""
@@ -425,24 +432,25 @@ def _pending(report: "PresidiumReport") -> str:
 
 def _deliveries(report: "PresidiumReport") -> str:
     words, said = report.round.words, ""
-    if report.oral and report.oral + len(report.written) >= report.deputy_count and not report.all_spoke:  # all known
+    # it is known how everybody reported
+    if report.oral and report.oral + len(report.written) >= report.deputy_count and not report.all_spoke:
         names = f"：{report.oral_names}" if report.oral_names else ""
         said = f"在会上口头{words.oral}的{report.oral}{words.counted}{names}。"
     if report.written:
         unrated = f"，按实施方案不参加{words.vote}" if report.unrated else ""
-        said += f"书面{words.oral}的有{_who(report, report.written)}{unrated}。"
+        said += f"书面{words.oral}的有{_names_or_count(report, report.written)}{unrated}。"
     if report.silent:
-        said += f"未在会上{words.oral}、参加了{words.vote}的有{_who(report, report.silent)}。"
+        said += f"未在会上{words.oral}、参加了{words.vote}的有{_names_or_count(report, report.silent)}。"
     return said
 
 
-def _who(report: "PresidiumReport", rows: "tuple[DeferredRow, ...]") -> str:
-    """Beside the number in each grade, a name could give a private result away."""
+def _names_or_count(report: "PresidiumReport", rows: "tuple[DeferredRow, ...]") -> str:
+    """Return the names and reasons, or only their number if a name could reveal a private result."""
     return f"{len(rows)}{report.round.words.counted}" if report.unnamed else f"：{_with_reasons(rows)}"
 
 
 def _results(report: "PresidiumReport", ballots: str = "") -> str:
-    """The outcome first, then what it rests on."""
+    """Return the paragraph on results: first the outcome, then the votes and the rule behind it."""
     if not report.rated_count:
         return ""
     words, annex = report.round.words, f"附件{'1' * bool(report.measures)}"
@@ -467,7 +475,7 @@ def _results(report: "PresidiumReport", ballots: str = "") -> str:
 
 
 def _why_unlisted(report: "PresidiumReport") -> str:
-    """Say why a report to an outside body has neither a result nor a count of grades."""
+    """Return the sentence on why a report to an outside body has neither results nor a count of grades."""
     shared, vote = report.round, report.round.words.vote
     if report.results or report.grade_summary:
         return ""
@@ -478,7 +486,10 @@ def _why_unlisted(report: "PresidiumReport") -> str:
 
 
 def _votes_in_all(report: "PresidiumReport") -> str:
-    """With the share of the better half of the grades. Sums over private results could give one away."""
+    """Return the total votes for each grade, and the share of the better half of the grades.
+
+    Return "" if any result is private, because the totals could reveal it.
+    """
     shared = report.round
     if shared.other_ballot or not shared.about_deputies or report.unnamed or report.rated_count == 1:
         return ""
@@ -499,7 +510,10 @@ def _votes_in_all(report: "PresidiumReport") -> str:
 
 
 def _best_and_worst(report: "PresidiumReport") -> str:
-    """Without grades, say how many had the best votes from all, and how many the better ones from half at most."""
+    """Return how many deputies got the top grade from all voters, and how many got good grades from at most half.
+
+    This is said only in a hearing's report that has no summary of overall grades.
+    """
     grades = report.round.grades
     if not (report.is_of_a_hearing and _votes_in_all(report)) or report.grade_summary:
         return ""
@@ -516,7 +530,7 @@ def _best_and_worst(report: "PresidiumReport") -> str:
 
 
 def _told(report: "PresidiumReport") -> str:
-    """That everybody was told in private is part of the methods."""
+    """Return how the results were told, or "" if all were told in private, which the section on methods says."""
     shared, words = report.round, report.round.words
     if _is_fed_back(report) and not shared.is_corrected:
         return ""
@@ -546,7 +560,7 @@ def _after_the_results(report: "PresidiumReport") -> str:
 
 
 def exceptions(report: "PresidiumReport") -> str:
-    """A paragraph each for who left the list, and for every objection."""
+    """Return the paragraphs on changes to the list of deputies, and on each objection."""
     return paragraphs(_changes_to_the_list(report), _after_the_results(report))
 
 
@@ -572,7 +586,10 @@ def _changes_to_the_list(report: "PresidiumReport") -> str:
 
 
 def joined_said(meetings: "tuple[JoinedMeeting, ...]", others: int) -> str:
-    """The single meetings that count in a year, at whose own meetings `others` deputies reported."""
+    """Return the sentences on single meetings that count in the year.
+
+    `others` is the number of deputies who reported at the yearly plan's own meetings.
+    """
     said = ""
     for meeting in meetings:
         day = f"于{day_words(meeting.held_on)}" if meeting.held_on else ""

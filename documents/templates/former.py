@@ -10,12 +10,12 @@ PARTS_OF_ZHENG = ("", "一", "丅", "下", "止")
 
 
 def _length(notice: MeetingNotice) -> str:
-    """As that release estimated it: each speech, five minutes of questions, and an hour for the vote."""
+    """Return the meeting's length as the first release estimated it: speeches, questions, and an hour for the vote."""
     minutes = len(notice.reporting) * ((notice.round.minutes or 10) + 5) + 60
     return "半天" if minutes <= HALF_DAY else "一天" if minutes <= 2 * HALF_DAY else "两天"
 
 
-# name: the facts that had it, and its value
+# Each placeholder's name maps to the class of facts that had it, and a function that returns its value.
 FORMER: dict[str, tuple[type, Callable[[Any], object]]] = {
     "会期": (MeetingNotice, _length),
     "参加测评人数": (SignInSheet, lambda sheet: sheet.due),

@@ -40,7 +40,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class CachedPoll:
-    """What casting needs of a poll. `tracker_key` is deleted at closing."""
+    """The data of a poll that casting a ballot needs. The poll's `tracker_key` is deleted when it closes."""
 
     poll_id: int
     public_key: str
@@ -55,7 +55,10 @@ _MAX_CACHED = 1_000
 
 
 def cached_poll(code: str, *, box_key: str | None = None) -> CachedPoll:
-    """Read anew unless the caller names the key of the box that was cached. Raises NoSuchVote, VoteAltered."""
+    """Return the poll's data, from the cache only if `box_key` matches the cached key.
+
+    Raises NoSuchVote, VoteAltered.
+    """
     known = _cached_polls.get(code)
     if known is None or box_key != known.public_key:
         poll = Poll.objects.filter(code=code).first()
@@ -71,11 +74,13 @@ def cached_poll(code: str, *, box_key: str | None = None) -> CachedPoll:
 
 
 def store_envelope(*, code: str, envelope: SignedEnvelope) -> list[str]:
-    """Store the envelope that a device has sealed. It is committed on return and cannot be changed.
+    """Store an envelope that a voter's device has sealed. It is committed on return and cannot be changed.
 
-    Returns the server's part of each tracker; nothing where the vote gives no receipts. An envelope that lies in the
-    box already gives the same answer again. Raises NoSuchVote, BadBallot, and, after the same number of queries,
-    SpentSlip, ForeignSlip, UnknownSlip, SlipNotOpen, SlipClosed, BoxReplaced or RoundVoid.
+    Return the server's part of each tracker, or an empty list if the poll gives no receipts. Sending the same envelope
+    again gives the same answer.
+
+    Raises NoSuchVote or BadBallot. SpentSlip, ForeignSlip, UnknownSlip, SlipNotOpen, SlipClosed, BoxReplaced and
+    RoundVoid are each raised after the same number of queries.
     """
     poll = cached_poll(code, box_key=envelope.box_key)
     length = poll.layout.length + SEALING if envelope.box_key else 0
@@ -83,7 +88,7 @@ def store_envelope(*, code: str, envelope: SignedEnvelope) -> list[str]:
         envelope.slip, envelope.box_key, envelope.sealed, envelope.signature
     ):
         raise BadBallot
-    # without a key (before opening) the same statement runs and marks no slip
+    # Before the poll opens there is no key. The same SQL statement still runs, but marks no slip.
     ballot = SealedBallot(
         envelope.slip, poll.poll_id, envelope.box_key or "-", envelope.stored, envelope_id=id_of(envelope)
     )
@@ -93,7 +98,7 @@ def store_envelope(*, code: str, envelope: SignedEnvelope) -> list[str]:
 
 
 def id_of(envelope: SignedEnvelope) -> uuid.UUID:
-    """The key of its row: an envelope that is sent again after a lost answer has the same."""
+    """Return the envelope's primary key. It is a hash of the content, so a resent envelope gets the same key."""
     return uuid.UUID(bytes=hashlib.sha256(envelope.stored).digest()[:16])
 
 
@@ -108,9 +113,9 @@ def seal_here(
     once: bytes = b"",
     paper: bool = False,
 ) -> SignedEnvelope:
-    """Seal a ballot for a device that cannot. `once`: see `seal_ballot`. `paper`: see `make_ballot`.
+    """Seal a ballot on the server, for a device that cannot do so itself.
 
-    Raises NoSuchVote, BadBallot, RemarkTooLong.
+    See `seal_ballot` for `once`, and `make_ballot` for `paper`. Raises NoSuchVote, BadBallot, RemarkTooLong.
     """
     poll = cached_poll(code)
     ballot = make_ballot(poll.layout, marks, trackers, remarks, paper=paper)
@@ -121,9 +126,9 @@ def seal_here(
 def cast_ballot(
     *, code: str, secret: str, marks: str, trackers: Sequence[str], remarks: Mapping[int, str] | None = None
 ) -> list[str]:
-    """Seal and store one ballot; returns its trackers as they will stand in the ballot book.
+    """Seal and store one ballot, and return its trackers as they will appear in the ballot book.
 
-    `trackers`: the voter's part of each. Raises what `seal_here` and `store_envelope` raise.
+    `trackers` holds the voter's part of each. Raises the refusals of `seal_here` and `store_envelope`.
     """
     envelope = seal_here(code=code, secret=secret, marks=marks, trackers=trackers, remarks=remarks)
     return complete_trackers(trackers, store_envelope(code=code, envelope=envelope))

@@ -35,7 +35,10 @@ if TYPE_CHECKING:
 
 @action
 def certify_poll(*, poll: Poll, by: Actor, second: SecondOfficer) -> None:
-    """Two scrutineers sign a new count. Raises Unreconciled, CountChanged."""
+    """Count the ballots again, and certify the result as signed by two scrutineers.
+
+    Raises Unreconciled, CountChanged.
+    """
     _lock_count(poll)
     ballots = opened_ballots(poll)
     counted = tally(poll, ballots)
@@ -44,7 +47,7 @@ def certify_poll(*, poll: Poll, by: Actor, second: SecondOfficer) -> None:
     book_text, sheet = build_book(poll, ballots), build_sheet(poll, counted)
     if book.sha256(book_text) != poll.book_sha256 or sheet != poll.totals:
         raise CountChanged
-    # whoever writes to the database can change those, too, but not the signatures
+    # Somebody with access to the database could change the stored digest and totals too, but not the signatures.
     if not (book.is_frozen(poll) and is_signed(poll, "opened", opened_digest(poll, ballots))):
         raise CountChanged
     signers = [by.name, poll.officers.get(pk=second.officer_id).name]
@@ -61,7 +64,7 @@ def certify_poll(*, poll: Poll, by: Actor, second: SecondOfficer) -> None:
 
 
 def _lock_count(poll: Poll) -> None:
-    """These rows are read several times: the signatures must be checked on the same ones that are counted."""
+    """Lock the rows of the count, so that the signatures are checked on the same rows that are counted."""
     list(poll.questions.select_for_update())  # no ballot can be added to a locked question
     list(poll.channels.select_for_update())
     list(Ballot.objects.filter(question__poll=poll).select_for_update().values_list("grade", flat=True))
@@ -78,7 +81,7 @@ def announce_result(*, poll: Poll, by: Actor) -> None:
 
 @action
 def keep_result_private(*, poll: Poll, by: Actor) -> None:
-    """Tell the result to the deputies in private. Only scrutineers and presidium may read the ballot book.
+    """Mark the result as private: deputies are told in person, and only scrutineers and the presidium see the book.
 
     Raises ResultAltered.
     """
@@ -89,7 +92,10 @@ def keep_result_private(*, poll: Poll, by: Actor) -> None:
 
 
 def check_result(poll: Poll) -> None:
-    """Raises ResultAltered. Not for reading: a result that the deputies know must outlive the SECRET_KEY."""
+    """Raise ResultAltered if the result no longer matches its signature.
+
+    Do not call this merely to show a result: it must stay readable after SECRET_KEY has changed.
+    """
     if not is_signed(poll, "result", _result_digests(poll, book_bytes(poll))):
         raise ResultAltered
 
@@ -99,9 +105,9 @@ def _result_digests(poll: Poll, book_text: bytes) -> str:
 
 
 def delete_pins(poll: Poll) -> None:
-    """PINs are valid for one meeting. Voiding the poll later needs new ones.
+    """Delete the officers' PINs, which are valid for one meeting only. Voiding the poll later needs new ones.
 
-    Scrutineers keep theirs for a book that only they may read.
+    Scrutineers keep theirs if only they may read the ballot book.
     """
     keeping = (Role.CHIEF, Role.SCRUTINEER) if has_thin_line(poll) else ()
     poll.officers.exclude(role__in=keeping).update(pin_hash="")

@@ -1,7 +1,7 @@
-"""Close the vote: open every envelope once, in memory, take the ballots apart, and destroy the key.
+"""Closes a poll: decrypts the envelopes in memory, stores each answer separately, and destroys the key.
 
-One transaction leads from the sealed box to sorted ballots. After a crash before its commit the box is still sealed and
-the key exists; after a crash behind it `finish_closing` destroys the key at the next step.
+All of this is one transaction, except destroying the key. After a crash before the commit, the box is still sealed and
+the key exists. After a crash following the commit, the next step calls `finish_closing` to destroy the key.
 """
 
 from __future__ import annotations
@@ -46,7 +46,10 @@ REMARK_KEY = 16  # bytes
 
 @dataclass(slots=True)
 class _Contents:
-    """The opened ballots by question: `rows` of (tracker, code), `remarks` of (index of the subject, text)."""
+    """The decrypted ballots.
+
+    `rows` has a list of (tracker, grade code) for each question. `remarks` holds (index of the subject, text) pairs.
+    """
 
     rows: list[list[tuple[str, int]]] = field(repr=False)
     remarks: list[tuple[int, str]] = field(default_factory=list, repr=False)
@@ -58,10 +61,10 @@ class _Contents:
 @action
 @sensitive_variables()
 def close_poll(*, poll: Poll, by: Actor, second: SecondOfficer, cards: Sequence[str] = ()) -> None:
-    """Open the box. Fewer than k ballots are destroyed unread, and the round is void.
+    """Open the ballot box. If it has fewer than k ballots, they are destroyed unread and the round is void.
 
-    `cards`: the letters of two key cards, where the rules ask for them.
-    Raises SlipsUnaccounted, FrozenDataChanged, PaperEntriesDiffer, KeyMissing, WrongKeyCards, VoteAltered.
+    `cards` holds the codes of two key cards, if the rules require them. Raises SlipsUnaccounted, FrozenDataChanged,
+    PaperEntriesDiffer, KeyMissing, WrongKeyCards, VoteAltered.
     """
     if _close(poll, by, second, cards):
         log_event(poll, by, "close_poll", second=second, box_errors=poll.box_errors)
@@ -69,7 +72,7 @@ def close_poll(*, poll: Poll, by: Actor, second: SecondOfficer, cards: Sequence[
 
 @action
 def release_box(*, poll: Poll, by: Actor, second: SecondOfficer) -> None:
-    """Two officers allow the box to be opened as soon as nothing is missing: their signed consent is kept, no PIN."""
+    """Record two officers' consent to open the box later. A signature is stored, and not their PINs."""
     sign(poll, "release", poll.frozen_sha256)
     log_event(poll, by, "release_box", second=second)
 
@@ -81,7 +84,7 @@ def is_released(poll: Poll) -> bool:
 @action
 @sensitive_variables()
 def open_released_box(*, poll: Poll, by: Actor, cards: Sequence[str] = ()) -> None:
-    """`close_poll` with the consent that two officers gave before. Raises BoxNotReleased and what that raises."""
+    """Close the poll with the consent from `release_box`. Raises BoxNotReleased, and the refusals of `close_poll`."""
     if not is_released(poll):
         raise BoxNotReleased
     if _close(poll, by, None, cards):
@@ -90,7 +93,7 @@ def open_released_box(*, poll: Poll, by: Actor, cards: Sequence[str] = ()) -> No
 
 @sensitive_variables()
 def _close(poll: Poll, by: Actor, second: SecondOfficer | None, cards: Sequence[str]) -> bool:
-    """False if the ballots were too few, and destroyed."""
+    """Open the box and store its ballots. Return False if there were too few, so that they were destroyed."""
     slips, k = lock_slips(poll), poll.vote_rules.k
     ballots = Envelope.objects.filter(poll=poll).count() + poll.paper_returned
     if ballots < k:
@@ -105,12 +108,12 @@ def _close(poll: Poll, by: Actor, second: SecondOfficer | None, cards: Sequence[
     poll.box_errors = max(contents.rejected, abs(contents.returned - slips[SlipStatus.SPENT]))
     paper = _add_paper(poll, contents)
     fewest = min(filter(None, (contents.returned, paper[0])), default=0)
-    if fewest < k:  # somebody has put others into the box, to have one ballot opened
+    if fewest < k:  # somebody may have padded the box with false envelopes in order to expose one ballot
         destroy_unread(poll, by, second, too_few_reason(fewest, k))
         return False
     written = _write_ballots(poll, contents)
     _write_figures(poll, contents, paper)
-    sign(poll, "opened", opened_digest(poll, written))  # not read again: a trigger could have changed the rows
+    sign(poll, "opened", opened_digest(poll, written))  # sign what was written: a trigger could have changed the rows
     _rewrite_slips(poll)
     Envelope.objects.filter(poll=poll).delete()
     PaperEntry.objects.filter(poll=poll).delete()
@@ -120,13 +123,16 @@ def _close(poll: Poll, by: Actor, second: SecondOfficer | None, cards: Sequence[
 
 
 def too_few_reason(ballots: int, k: int) -> str:
-    """Why a round with so few ballots is void, for the log."""
+    """Return the reason, for the log, why a round with so few ballots is void."""
     text = _("Too few ballots were returned (%(ballots)s), so they were destroyed unread. A secret vote needs %(k)s.")
     return text % {"ballots": ballots, "k": k}
 
 
 def _check_slips_accounted(poll: Poll) -> None:
-    """Printed = issued + destroyed, or there is a reason; the reason is deleted when nothing is missing any more."""
+    """Raise SlipsUnaccounted unless all printed ballots were issued, destroyed or explained as missing.
+
+    The explanation is cleared if nothing is missing any more.
+    """
     printed, issued = poll.printed_figures, sum(issued_by_channel(poll).values())
     if printed.unaccounted(issued):
         raise SlipsUnaccounted(printed=printed.printed, issued=issued, destroyed=printed.destroyed)
@@ -135,7 +141,7 @@ def _check_slips_accounted(poll: Poll) -> None:
 
 
 def finish_closing(poll: Poll) -> None:
-    """Destroy the key of an opened box and scrub the database. May be repeated."""
+    """Destroy the key of an opened box and scrub the database. It is safe to call this again."""
     if poll.state not in BEFORE_CLOSING:
         keys.destroy_box(poll.code)
         scrub()
@@ -143,20 +149,23 @@ def finish_closing(poll: Poll) -> None:
 
 @sensitive_variables()
 def _open_box(poll: Poll, cards: Sequence[str]) -> _Contents:
-    """An envelope counts if a slip of this vote has signed it. The signatures are forgotten with this function."""
+    """Decrypt the envelopes. One counts only if a slip of this poll signed it. The signatures are not kept."""
     layout, rules = envelope_layout(poll), poll.vote_rules
     envelopes = Envelope.objects.filter(poll=poll).values_list("sealed", flat=True).iterator(chunk_size=BATCH_SIZE)
     opened = open_box(keys.box_key(poll.code, cards=cards), layout, keys.slips(poll.code), map(bytes, envelopes))
     contents = _Contents([[] for _ in range(layout.questions)], rejected=opened.rejected)
     for slip, ballot in opened.ballots.items():
         parts = tracker_parts(poll.tracker_key, slip, layout.questions) if poll.tracker_key else []
-        _take_apart(contents, ballot, parts, rules)
+        _add_answers(contents, ballot, parts, rules)
     return contents
 
 
 @sensitive_variables()
-def _take_apart(contents: _Contents, ballot: OpenBallot | None, parts: list[str], rules: VoteRules) -> None:
-    """`ballot` None: its content was nonsense. `parts`: the server's of the trackers; without them nobody knows one."""
+def _add_answers(contents: _Contents, ballot: OpenBallot | None, parts: list[str], rules: VoteRules) -> None:
+    """Add one ballot's answers to `contents`, each under its question. A malformed ballot is None, and is invalid.
+
+    `parts` holds the server's part of each tracker. Without them, the answers get random trackers that nobody knows.
+    """
     judged = JudgedBallot((INVALID,) * len(contents.rows), valid=False)
     if ballot:
         judged = rules.judge(ballot.marks)
@@ -170,7 +179,10 @@ def _take_apart(contents: _Contents, ballot: OpenBallot | None, parts: list[str]
 
 @sensitive_variables()
 def _add_paper(poll: Poll, contents: _Contents) -> tuple[int, int]:
-    """Add the paper ballots, shuffled by question, with trackers that look random; returns (returned, invalid)."""
+    """Add the paper ballots, shuffled for each question and with random-looking trackers.
+
+    Return how many were returned, and how many of those are invalid.
+    """
     columns, returned, invalid = resolved_ballots(poll, poll.vote_rules)
     if returned:
         seed = keys.seed(poll.code)
@@ -182,12 +194,12 @@ def _add_paper(poll: Poll, contents: _Contents) -> tuple[int, int]:
 
 @sensitive_variables()
 def _write_ballots(poll: Poll, contents: _Contents) -> Ballots:
-    """Sorted by question and tracker, and remarks by their random keys: the order reveals nothing."""
+    """Store and return the ballots. They and the remarks are sorted by their keys, so the order reveals nothing."""
     ids = list(poll.questions.order_by("number").values_list("pk", flat=True))
     ballots = [(number, *row) for number, rows in enumerate(contents.rows, 1) for row in _unique_trackers(rows)]
     contents.rows.clear()
     insert_rows(Ballot, ("question_id", "tracker", "grade"), ((ids[number - 1], *row) for number, *row in ballots))
-    # sorted first: the order in which keys are drawn must not follow that of the envelopes
+    # The remarks are sorted before their keys are drawn, so that the keys do not follow the order of the envelopes.
     subjects = ids[:: len(poll.vote_rules.ballot.line_names)]
     remarks = [(secrets.token_hex(REMARK_KEY), subjects[index], text) for index, text in sorted(contents.remarks)]
     insert_rows(Remark, ("key", "question_id", "text"), sorted(remarks))
@@ -195,7 +207,7 @@ def _write_ballots(poll: Poll, contents: _Contents) -> Ballots:
 
 
 def _unique_trackers(rows: list[tuple[str, int]]) -> Iterator[tuple[str, int]]:
-    """Sorted by tracker. A tracker that was copied on purpose counts again, with a number appended."""
+    """Yield the rows sorted by tracker. A ballot with a duplicate tracker still counts, with a number appended."""
     seen: dict[str, int] = defaultdict(int)
     for tracker, code in sorted(rows):
         seen[tracker] += 1
@@ -220,9 +232,12 @@ def _write_figures(poll: Poll, contents: _Contents, paper: tuple[int, int]) -> N
 
 
 def _rewrite_slips(poll: Poll) -> None:
-    """Write all slips again, sorted by key: row order and transaction ids must not tell when each was used."""
+    """Rewrite all slips sorted by key, so that row order and transaction IDs do not reveal when each was used."""
     used = SlipStatus.SPENT
     slips = sorted(poll.credentials.values_list("public_key", "batch_id", "status"))
     poll.credentials.all().delete()
-    rows = ((d, poll.pk, b, int(used if s == used else SlipStatus.UNUSED)) for d, b, s in slips)
+    rows = (
+        (public_key, poll.pk, batch_id, int(used if status == used else SlipStatus.UNUSED))
+        for public_key, batch_id, status in slips
+    )
     insert_rows(Credential, ("public_key", "poll_id", "batch_id", "status"), rows)

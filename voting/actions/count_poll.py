@@ -1,4 +1,4 @@
-"""Count the opened ballots, reconcile the figures, and write ballot book and sheet of totals."""
+"""Counts the opened ballots, reconciles the figures, and builds the ballot book and the tally sheet."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 
 @action
 def count_poll(*, poll: Poll, by: Actor) -> Tallied:
-    """May be repeated. Discrepancies are returned; they block certification, not the count."""
-    # a crash after closing may have left the key on the disk, and a correction leaves deleted rows
+    """Count the poll and return its tally, with any discrepancies, which block certification. It can be repeated."""
+    # A crash after closing may have left the key on the disk, and a correction leaves deleted rows to scrub.
     transaction.on_commit(lambda: finish_closing(poll))
     counted = tally(poll)
     poll.book_sha256 = book.sha256(build_book(poll))

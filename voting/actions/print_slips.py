@@ -1,4 +1,4 @@
-"""Print slips. The first batch freezes the poll; the secrets are returned as an iterator and stored nowhere."""
+"""Actions that print voting slips. The first batch freezes the poll. The slips' secrets are never stored."""
 
 from __future__ import annotations
 
@@ -40,15 +40,15 @@ def print_slips(*, poll: Poll, by: Actor, count: int, paper: int = 0) -> Printed
 def print_more_slips(
     *, poll: Poll, by: Actor, second: SecondOfficer, count: int, paper: int = 0, reason: str
 ) -> PrintedSlips:
-    """Print after the first batch: a scrutineer confirms it, and the reason is on the result sheet.
+    """Print a further batch, which a scrutineer must confirm. The reason appears on the result sheet (测评结果报告单).
 
-    Raises ReasonMissing and what print_slips raises.
+    Raises ReasonMissing, and the same refusals as `print_slips`.
     """
     return _print(poll, by, "print_more_slips", count, paper, second=second, reason=require_reason(reason))
 
 
 def is_reprint(poll: Poll, count: int, paper: int) -> bool:
-    """Whether there are slips or paper ballots of this kind already. Void batches do not count."""
+    """Return whether slips or paper ballots, whichever are requested, were printed before. Void batches are ignored."""
     slips = poll.batches.filter(trial=False, voided=False)
     return bool((count and slips.exists()) or (paper and poll.printed_paper))
 
@@ -110,11 +110,14 @@ def void_batch(*, poll: Poll, by: Actor, batch_id: int) -> None:
 
 
 def make_batch(poll: Poll, count: int, status: SlipStatus, *, trial: bool = False) -> tuple[SlipBatch, Iterator[str]]:
-    """The secrets are in random order, the rows sorted by key: the order of printing says nothing about the rows."""
+    """Create a batch of slips, and return it with their secrets.
+
+    The secrets are in random order and the rows are sorted by key, so the printing order cannot be matched to the rows.
+    """
     batch = SlipBatch.objects.create(poll=poll, count=count, trial=trial, confirmed=trial)
     secrets = [new_secret() for _ in range(count)]
     slips = sorted(public_key(secret) for secret in secrets)
-    if not trial:  # their letters are no secret: `check_slips` must not accept them at the opening
+    if not trial:  # trial codes are not secret, so they stay unsigned and `check_slips` rejects them
         sign(poll, f"slips {batch.pk}", " ".join(slips))
     Credential.objects.bulk_create(
         (Credential(public_key=slip, poll=poll, batch=batch, status=status) for slip in slips), batch_size=2_000
@@ -123,7 +126,10 @@ def make_batch(poll: Poll, count: int, status: SlipStatus, *, trial: bool = Fals
 
 
 def check_entitled(poll: Poll) -> None:
-    """No figure may be about fewer than k people. Raises TooFewEntitled, GroupTooSmall."""
+    """Check that the roll and each group have at least k voters, the minimum for a secret vote.
+
+    Raises TooFewEntitled, GroupTooSmall.
+    """
     k = poll.vote_rules.k
     voters = poll.roll.filter(may_vote=True)
     entitled = voters.count()
@@ -135,13 +141,13 @@ def check_entitled(poll: Poll) -> None:
 
 
 def check_frozen(poll: Poll) -> None:
-    """Raises FrozenDataChanged."""
+    """Raise FrozenDataChanged if the poll's data has changed since the first slips were printed."""
     if not is_frozen(poll):
         raise FrozenDataChanged
 
 
 def check_slips(poll: Poll) -> None:
-    """Raises FrozenDataChanged unless the slips in the database are those that were printed."""
+    """Raise FrozenDataChanged unless the slips in the database are those that were printed."""
     batches: dict[int, list[str]] = defaultdict(list)
     for batch, slip in poll.credentials.values_list("batch_id", "public_key"):
         batches[batch].append(slip)

@@ -1,7 +1,7 @@
-"""Views of the voters: find the vote, fill in the ballot, review it, cast it.
+"""The views for voters: find the poll, fill in the ballot, review it and cast it.
 
-With JavaScript the device seals the ballot and signs it with the slip, whose letters never leave it. Without it a form
-leads to a review page, the letters of the slip are typed there, and the server seals.
+With JavaScript, the device seals the ballot and signs it with the slip's code, which never leaves the device. Without
+JavaScript, a form leads to a review page, the voter types the slip's code there, and the server seals the ballot.
 """
 
 from __future__ import annotations
@@ -54,7 +54,7 @@ _cached_pages: dict[tuple[object, ...], bytes] = {}
 
 @require_safe
 def vote(request: HttpRequest, code: str) -> HttpResponse:
-    """The page that the QR code of a slip opens. It is cached by phase and display options."""
+    """Show the ballot that a slip's QR code opens. The page is cached by phase and display options."""
     display = DisplayOptions.of(request)
     if code != code.upper():  # typed by hand
         return _redirect_to_vote(code.upper(), display)
@@ -79,21 +79,21 @@ def vote(request: HttpRequest, code: str) -> HttpResponse:
 
 @require_safe
 def vote_phase(_request: HttpRequest, code: str) -> HttpResponse:
-    """One word, the same for every phone. Only a page that waits for the opening asks."""
+    """Return the poll's phase as one word. Only a page that is waiting for the poll to open requests it."""
     phase = _phase_at(code, int(time.monotonic()))
     return private_response(phase, status=200 if phase else NoSuchVote.status, content_type="text/plain")
 
 
 @lru_cache(maxsize=1_000)
 def _phase_at(code: str, _second: int) -> str:
-    """However many phones wait, a process reads a vote once a second."""
+    """Return the poll's phase. `_second` is part of the cache key, so a process queries at most once a second."""
     row = find_poll(code)
     return phase_of(row[0]) if row else ""
 
 
 @require_safe
 def find_vote(request: HttpRequest) -> HttpResponse:
-    """For people who type the address: leads to the vote if only one is open."""
+    """Redirect a voter who typed the short address to the open poll, if there is exactly one."""
     display = DisplayOptions.of(request)
     codes = list(Poll.objects.filter(state__in=(State.OPEN, State.TRIAL)).values_list("code", flat=True)[:2])
     if len(codes) == 1:
@@ -104,7 +104,7 @@ def find_vote(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def phone_reached(request: HttpRequest) -> HttpResponse:
-    """The page behind the trial code: it proves that phones reach this server."""
+    """Show the test page, which proves that a phone can reach this server."""
     display = DisplayOptions.of(request)
     with translation.override(display.language):
         return render_page("voting/phone_reached.html", display, {})
@@ -113,7 +113,7 @@ def phone_reached(request: HttpRequest) -> HttpResponse:
 @sensitive_variables()
 @require_http_methods(["GET", "HEAD", "POST"])
 def review(request: HttpRequest, code: str) -> HttpResponse:
-    """Without JavaScript: the choices, and a field for the letters of the slip."""
+    """Show a voter without JavaScript their choices, and a field for the slip's code."""
     display = DisplayOptions.of(request)
     if request.method != "POST":
         return _redirect_to_vote(code, display)
@@ -132,7 +132,7 @@ def review(request: HttpRequest, code: str) -> HttpResponse:
 
 @sensitive_variables()
 def _form_again(request: HttpRequest, code: str, display: DisplayOptions, mistakes: list[Mistake]) -> HttpResponse:
-    """Never cached: it holds one voter's marks."""
+    """Show the ballot again with its mistakes marked. It is never cached, because it holds one voter's marks."""
     try:
         ballot = with_mistakes(checked_ballot_page(get_poll(code)), request.POST.dict(), mistakes)
     except VoteAltered as refusal:
@@ -157,7 +157,7 @@ def _cast_by_script(request: HttpRequest, code: str) -> HttpResponse:
     except Refusal as refusal:
         with translation.override(DisplayOptions.of(request).language):
             answer: dict[str, object] = {"code": refusal.code, "sentences": refusal.sentences()}
-        if isinstance(refusal, BoxReplaced):  # the script seals once more, with this key
+        if isinstance(refusal, BoxReplaced):  # the script seals the ballot again with the new key
             answer["key"] = refusal.facts["key"]
         return private_response(json.dumps(answer), status=refusal.status, content_type="application/json")
     return private_response(json.dumps({"counted": True, "parts": parts}), content_type="application/json")
@@ -193,7 +193,7 @@ def _cast_by_form(request: HttpRequest, code: str, display: DisplayOptions) -> H
 
 
 def _store(request: HttpRequest, code: str, envelope: SignedEnvelope) -> list[str]:
-    """Raises what `store_envelope` raises, and TooManyAttempts."""
+    """Store the envelope, subject to the rate limit. Raises TooManyAttempts, and the refusals of `store_envelope`."""
     address = request.META.get("REMOTE_ADDR", "")
     if rate_limit.is_blocked(address):  # a whole hall may share this address, so unused slips are accepted
         slip = find_slip(envelope.slip, id_of(envelope))
@@ -209,7 +209,7 @@ def _store(request: HttpRequest, code: str, envelope: SignedEnvelope) -> list[st
 
 
 def _parse_envelope(request: HttpRequest) -> SignedEnvelope:
-    """Raises BadBallot."""
+    """Return the envelope in the request's JSON body. Raises BadBallot."""
     try:
         return SignedEnvelope.from_message(json.loads(request.body))
     except (ValueError, KeyError, TypeError, RecursionError):
@@ -217,10 +217,10 @@ def _parse_envelope(request: HttpRequest) -> SignedEnvelope:
 
 
 def _remarks(request: HttpRequest, ballot: BallotPage) -> dict[int, str]:
-    """The remarks of the form by index of the subject."""
+    """Return the posted remarks, keyed by the index of their subject."""
     if not ballot.remark_chars:
         return {}
-    # a browser sends each line break as two characters, but counts one in maxlength
+    # A browser sends each line break as two characters, but counts it as one for maxlength.
     texts = [request.POST.get(question.remark, "").replace("\r\n", "\n") for question in ballot.questions]
     return {index: text for index, text in enumerate(texts) if text.strip()}
 
@@ -246,7 +246,7 @@ def _review_page(
         "trackers": ",".join(trackers),
         "once": once,
         "spent": isinstance(refusal, SpentSlip),  # the form is not shown again
-        # only what opens no vote is written back, to be corrected; a slip's own code is never on a page
+        # Only an unknown code is shown again, for correction. A real slip's code never appears on a page.
         "typed": typed if isinstance(refusal, UnknownSlip) else "",
         "refusal": refusal,
     }

@@ -9,7 +9,7 @@ BACKEND = "evaluation.base.roster.backend.Accounts"
 
 
 class Accounts(ModelBackend):
-    """Django's own, but it reads an account and its roles together: every page needs both."""
+    """Django's `ModelBackend`, except that it loads the user's roles in the same query, as every page needs both."""
 
     def get_user(self, user_id: int) -> User | None:
         roles = roles_in_force(user_id)

@@ -1,4 +1,4 @@
-"""Every paper that a year can make, as the apps have registered them, and the archive's own."""
+"""Lists every paper that can be made for a plan: those that the apps have registered, and the archive's own."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -36,7 +36,7 @@ from evaluation.cycle.plan.states import Participation, PlanState, Stage
 
 @plan_papers.register(order=40)
 def bulletin(plan: Plan) -> Iterator[Entry]:
-    """Each publication has its own. Results that were announced in the hall share one."""
+    """Yield a bulletin for each publication, or a single one if results were only announced at meetings."""
     publications = list(plan.publications.all())
     if not publications and published_results(plan).exists():
         yield Entry("bulletin", "result_bulletin", "", partial(result_bulletin, plan))
@@ -53,8 +53,8 @@ def for_the_leader(meeting: Meeting) -> Iterator[Offer]:
 
 
 def upward_report(plan: Plan) -> Iterator[Entry]:
-    """The report as it is downloaded, with what the office typed."""
-    yield _worded(plan, _upward_entry(plan))
+    """Yield the report upward, including the sections that the office typed."""
+    yield _with_office_wording(plan, _upward_entry(plan))
 
 
 def _upward_entry(plan: Plan) -> Entry:
@@ -63,12 +63,12 @@ def _upward_entry(plan: Plan) -> Entry:
 
 @plan_papers.register(order=90, stage=Stage.REPORTING)
 def _own_report(plan: Plan) -> Iterator[Entry]:
-    if plan.state != PlanState.SENT_DOWN:  # its report is the sum of the returns
+    if plan.state != PlanState.SENT_DOWN:  # a plan that was sent down to lower offices reports the sum of their returns
         yield _upward_entry(plan)
 
 
 def entries(plan: Plan) -> Iterator[Entry]:
-    """All papers of the plan that can be made now: those of the plan, of its deputies, of its meetings."""
+    """Yield all papers that can be made now for the plan, its deputies and its meetings."""
     yield from of_plan(plan)
     for assessment in list(deputies_of(plan)):
         yield from of_deputy(assessment)
@@ -87,14 +87,14 @@ def meetings_of(plan: Plan) -> QuerySet[Meeting]:
 
 
 def of_plan(plan: Plan) -> Iterator[Entry]:
-    """The papers about the year as a whole."""
+    """Yield the papers about the plan as a whole."""
     for entry in plan_papers.papers(plan):
-        covering = partial(_covering, plan, entry) if entry.kind == "issuing_notice" else entry.facts
-        yield _worded(plan, replace(entry, facts=covering))
+        covering = partial(_issuing_notice_facts, plan, entry) if entry.kind == "issuing_notice" else entry.facts
+        yield _with_office_wording(plan, replace(entry, facts=covering))
 
 
-def _worded(plan: Plan, entry: Entry) -> Entry:
-    """With what the office typed, and in the words for the plan's subjects, also where no page asks for it."""
+def _with_office_wording(plan: Plan, entry: Entry) -> Entry:
+    """Return the entry with the office's typed sections, and reworded if the plan's subjects are not deputies."""
     entry = with_typed_sections(plan, entry)
     if plan.is_about_deputies:
         return entry
@@ -102,36 +102,36 @@ def _worded(plan: Plan, entry: Entry) -> Entry:
     return replace(entry, subjects=vocabulary, facts=speaking_of(vocabulary)(partial(entry.facts)))
 
 
-def _covering(plan: Plan, notice: Entry) -> Paper:
-    """The notice that issues a plan must not carry its draft once there is a final version."""
+def _issuing_notice_facts(plan: Plan, notice: Entry) -> Paper:
+    """Return the facts of the notice that issues a plan. It omits the draft plan once a final version exists."""
     facts = notice.facts()
     has_final = plan.final_versions.filter(kind="implementation_plan", withdrawn_because="").exists()
     return replace(facts, attached_apart=True) if has_final and isinstance(facts, IssuingNotice) else facts
 
 
 def of_deputy(assessment: Assessment, *, going_out_on: date | None = None) -> Iterator[Entry]:
-    """The papers about one deputy that can be made now. `going_out_on` dates a letter that is yet to be delivered."""
+    """Yield the papers that can be made now about one deputy. `going_out_on` dates a letter not yet delivered."""
     if assessment.participation in {Participation.ACTIVE, Participation.ELSEWHERE}:
         offers = deputy_papers.papers(assessment)
-    elif assessment.participation == Participation.DEFERRED and not _stayed_away(assessment):
+    elif assessment.participation == Participation.DEFERRED and not _is_missing_from_tally(assessment):
         offers = chain(deferred_papers.papers(assessment), departed_papers.papers(assessment))
     else:
         offers = departed_papers.papers(assessment)
     name = assessment.subject.name
     for kind, make, suffix in offers:
         dated = partial(as_delivered, assessment, make, going_out_on) if kind in DELIVERED else make
-        yield _worded(
+        yield _with_office_wording(
             assessment.plan, Entry(f"{kind}-{assessment.code}{suffix}", kind, name, dated, assessment=assessment)
         )
 
 
-def _stayed_away(assessment: Assessment) -> bool:
-    """Whoever is only missing from a signed tally has asked for no deferral."""
+def _is_missing_from_tally(assessment: Assessment) -> bool:
+    """Return whether the deputy was deferred only for being missing from a tally sheet, and not on request."""
     return assessment.participation_reason == AS_RECORDED
 
 
 def meeting_name(meeting: Meeting) -> str:
-    """What tells a meeting from the others of its year: each group may call its own by the same title."""
+    """Return a name that is unique among the plan's meetings: the title, with its group and a number if needed."""
     group = meeting.group_label
     name = meeting.title if group in meeting.title else f"{group}{meeting.title}"
     earlier = meetings_of(meeting.plan).filter(title=meeting.title, pk__lt=meeting.pk).select_related("group")
@@ -140,16 +140,19 @@ def meeting_name(meeting: Meeting) -> str:
 
 
 def of_meeting(meeting: Meeting) -> Iterator[Entry]:
-    """The papers of one meeting that can be made now: the kit before, the sheets of the count after."""
+    """Yield the papers that can be made now for one meeting."""
     name = meeting_name(meeting)
     for kind, make, suffix in meeting_papers.papers(meeting):
-        yield _worded(
+        yield _with_office_wording(
             meeting.plan, Entry(f"{kind}-{meeting.code}{suffix}", kind, name, make, meeting_code=meeting.code)
         )
 
 
 def find(plan: Plan, key: str) -> Entry | None:
-    """The paper behind a key, if it can be made now. A key names its deputy or meeting: only they are asked."""
+    """Return the paper with this key, or None if it cannot be made now.
+
+    A key contains the code of its deputy or meeting, so the other deputies and meetings are not searched.
+    """
     code = key.split("-")[1] if "-" in key else ""
     return next((entry for entry in _entries_about(plan, code) if entry.key == key), None)
 
@@ -164,7 +167,10 @@ def _entries_about(plan: Plan, code: str) -> Iterator[Entry]:
 
 
 def entries_at(plan: Plan, assessment: int | None, meeting_code: str) -> Iterator[Entry]:
-    """The papers about one deputy, else one meeting, else the plan; the plan lists those of its further ratings."""
+    """Yield the papers of the given assessment, or else of the given meeting, or else of the plan.
+
+    The papers of a review's further ratings are among those of the plan.
+    """
     if about := deputies_of(plan).filter(pk=assessment or 0).first():
         yield from of_deputy(about)
     elif meeting := meetings_of(plan).filter(code=meeting_code).first():

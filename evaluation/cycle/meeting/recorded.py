@@ -1,4 +1,4 @@
-"""Reading a meeting's recorded tally, and its signed count whichever way it was made."""
+"""Reads a meeting's recorded tally, and converts it into the same form as a certified poll's count."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict
@@ -23,13 +23,13 @@ from voting.states import BEFORE_OPENING, Role, State
 
 NAMES = "、"
 OFFICES = {Role.CHIEF: "总监票人", Role.SCRUTINEER: "监票人", Role.TELLER: "计票人"}
-AS_RECORDED = "会后补录"  # the reason that is kept where the entry changes how a deputy reported
-HAND_COUNT = "人工计票，据签字计票单录入"  # the reason that is kept where the entry takes the place of a poll
-WAYS = tuple(map(way, BY_TIMES_TYPED))  # by `RecordedTally.times_typed`
+AS_RECORDED = "会后补录"  # the stored reason when a tally changes how a deputy reported
+HAND_COUNT = "人工计票，据签字计票单录入"  # the stored reason when a tally replaces a poll
+WAYS = tuple(map(way, BY_TIMES_TYPED))  # indexed by `RecordedTally.times_typed`
 
 
 def tally_of(meeting: Meeting) -> RecordedTally | None:
-    """The entry that counts, if the vote was counted by hand: the last correction, or the first entry."""
+    """Return the meeting's current recorded tally, or None if it has none or the last one was withdrawn."""
     if meeting.poll_code or meeting.state != MeetingState.CLOSED:
         return None
     last = meeting.tallies.last()
@@ -37,17 +37,17 @@ def tally_of(meeting: Meeting) -> RecordedTally | None:
 
 
 def gives_way(poll: Poll | None) -> bool:
-    """Whether a recorded tally can take the place of this vote: it was never opened, or it is void."""
+    """Return whether a recorded tally may replace this poll: it was never opened, or it is void."""
     return poll is None or poll.state in {*BEFORE_OPENING, State.VOID}
 
 
 def proposed_title(plan: Plan, group: DeputyGroup | None = None) -> str:
-    """In the scheme's own word, whatever the reader's language: it is the title on all papers."""
+    """Return the default title of a meeting. It is Chinese in every language, because papers print it."""
     return f"{plan.year}年{group.name if group else ''}{Rules.of(plan.parameters).meeting_name}"
 
 
 def title_for(plan: Plan, group: DeputyGroup | None, heard: Sequence[Assessment]) -> str:
-    """Return the title of a new meeting that hears these: with their constituency or group, and unlike any other."""
+    """Return a unique title for a new meeting at which these deputies report, with their constituency or group."""
     rules, title = Rules.of(plan.parameters), proposed_title(plan, group)
     if rules.meets_by_constituency or (rules.evaluators == "voters" and group is None):
         seats = Assessment.objects.filter(pk__in=[about.pk for about in heard])
@@ -60,13 +60,13 @@ def title_for(plan: Plan, group: DeputyGroup | None, heard: Sequence[Assessment]
 
 
 def hour_is_known(meeting: Meeting) -> bool:
-    """A meeting that was entered with its day alone begins at midnight."""
+    """Return whether the meeting's start time is known. A tally entered without a time stores midnight."""
     begins = timezone.localtime(meeting.starts_at)
     return bool(begins.hour or begins.minute) or not meeting.tallies.exists()
 
 
 def totals_rules(rules: Rules) -> TotalsRules:
-    """The plan's rules as a sheet of totals is checked and graded by them."""
+    """Convert the plan's rules into the `TotalsRules` by which a tally sheet is checked and graded."""
     return TotalsRules(
         grades=rules.marks,
         ballot=rules.ballot,
@@ -107,7 +107,7 @@ def _scores(figures: dict[str, Any]) -> ScoreCount:
 
 
 def row_columns(totals: SheetTotals, spec: BallotSpec) -> Iterator[dict[str, Any]]:
-    """What a `RecordedRow` keeps of each subject; the reverse of `sheet_totals`."""
+    """Yield the fields of a `RecordedRow` for each subject. This is the reverse of `sheet_totals`."""
     for scores in totals.scores:
         yield {"counts": [], "abstained": scores.abstain, "invalid": scores.invalid, "figures": asdict(scores)}
     size = len(spec.line_names)
@@ -125,13 +125,13 @@ def row_columns(totals: SheetTotals, spec: BallotSpec) -> Iterator[dict[str, Any
 
 
 def signers_of(tally: RecordedTally) -> list[tuple[str, str]]:
-    """Office and name of each person who signed, in the order of the sheet."""
+    """Return the role and name of each person who signed, in their order on the tally sheet."""
     offices = ((Role.TELLER, tally.tellers), (Role.SCRUTINEER, tally.scrutineers), (Role.CHIEF, tally.chief))
     return [(OFFICES[role], name) for role, names in offices for name in names.split(NAMES) if name]
 
 
 def graded(tally: RecordedTally) -> CertifiedTally:
-    """The entry with its grades, in the shape of a poll's count. It has no code, no channels and no ballot book."""
+    """Grade a recorded tally, and return it like a poll's count, but without a code, channels or ballot book."""
     rows = rows_of(tally)
     signed_by = tuple(name for _office, name in signers_of(tally))
     return graded_totals(tally.meeting, sheet_totals(tally, rows), [row.assessment for row in rows], signed_by)
@@ -140,7 +140,7 @@ def graded(tally: RecordedTally) -> CertifiedTally:
 def graded_totals(
     meeting: Meeting, totals: SheetTotals, rated: Sequence[Assessment], signed_by: tuple[str, ...] = ()
 ) -> CertifiedTally:
-    """`graded` of a sheet, entered or not."""
+    """Grade the totals of a tally sheet as `graded` does. They need not have been saved."""
     rules, rows = rules_at(meeting), list(enumerate(rated, start=1))
     by_line = [] if totals.scores else [row for row in rows for _name in rules.ballot.line_names]
     outcomes = zip(rows, decide_totals(totals, totals_rules(rules)), strict=True)

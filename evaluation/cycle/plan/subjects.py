@@ -1,8 +1,10 @@
-"""What an assessment is about: `assessment.subject`. It has one class for each kind.
+"""Defines `assessment.subject`, the person or thing that is assessed, with one class for each kind of subject.
 
-One more kind is a value of `SubjectKind`, a class here and a branch of the constraint `assessment_subject`.
-Forms, stages and papers that differ by kind ask `plan.subjects` or `plan.is_about_deputies`.
-Queries use the functions at the end; their `path` leads to the assessment, as in "result__assessment__".
+To add a kind, add a value to `SubjectKind`, a class here, and a branch to the constraint `assessment_subject`. Forms,
+stages and papers that differ by kind check `plan.subjects` or `plan.is_about_deputies`.
+
+The functions at the end build query expressions. Their `path` is the lookup prefix that leads to the assessment, such
+as "result__assessment__".
 """
 
 from __future__ import annotations
@@ -37,7 +39,7 @@ RULES_FOR_DEPUTIES = frozenset(
 
 
 class Subject:
-    """A subject that the assessment names itself. If it has a mandate too, that deputy answers for it."""
+    """The base for all subjects. It takes the name from the assessment; a linked deputy answers for the subject."""
 
     is_person = True
 
@@ -49,22 +51,22 @@ class Subject:
 
     @property
     def name(self) -> str:
-        """As pages, ballots and papers show it: namesakes carry a mark."""
+        """Return the name for pages, ballots and papers, with a mark if there is a namesake."""
         return self.assessment.name
 
     @property
     def plain_name(self) -> str:
-        """Without that mark, as it stands in running text."""
+        """Return the name without a namesake's mark, for running text."""
         return self.name.partition("（")[0]
 
     @property
     def public_name(self) -> str:
-        """For pages and posters that anybody reads."""
+        """Return the name for public pages and posters."""
         return self.name
 
     @property
     def public_post(self) -> str:
-        """The post beside `public_name`."""
+        """Return the post to show beside `public_name`."""
         return self.post_beside_name
 
     @property
@@ -73,12 +75,12 @@ class Subject:
 
     @property
     def post(self) -> str:
-        """Employer and job title; may be empty."""
+        """Return the employer and job title, which may be empty."""
         return self.assessment.post
 
     @property
     def post_beside_name(self) -> str:
-        """The post for a line that begins with the name; empty where the name says it already."""
+        """Return the post to show after `name`, or "" if the name's mark already shows it."""
         return "" if self.mark and self.post.startswith(self.mark) else self.post
 
     @property
@@ -87,22 +89,25 @@ class Subject:
 
     @property
     def level(self) -> str:
-        """Of the congress to which the subject was elected; empty if that is not known."""
+        """Return the level of the congress to which the subject was elected, or "" if it is unknown."""
         return ""
 
     @property
     def marks(self) -> tuple[str, ...]:
-        """What tells it from a namesake in a text; some may be empty."""
+        """Return the details that can tell the subject from a namesake in a text. Some may be empty."""
         return self.mark, self.post
 
     @property
     def roster_entry(self) -> Deputy | None:
-        """Where the name is kept and corrected, and by which a meeting's list knows it. None: on the assessment."""
+        """Return the `Deputy` row that holds the subject's name, or None if the assessment holds it."""
         return None
 
     @property
     def deputy(self) -> Deputy | None:
-        """The deputy on the roster who writes and answers for it, and is conflicted. None: the office records."""
+        """Return the deputy who writes and answers for the subject, and so has a conflict of interest.
+
+        If this is None, the office records on the subject's behalf.
+        """
         return mandate.deputy if (mandate := self.assessment.mandate) else None
 
     @property
@@ -111,12 +116,12 @@ class Subject:
 
     @property
     def unit_name(self) -> str:
-        """The name of the unit that writes and answers for it, and whose people are conflicted; empty if none does."""
+        """Return the name of the unit that answers for the subject, or "". Its staff have a conflict of interest."""
         return ""
 
     @property
     def attends(self) -> bool:
-        """Whether it has a line on the list of its meeting."""
+        """Return whether the subject is on its meeting's list of attendees."""
         return True
 
     @property
@@ -125,25 +130,25 @@ class Subject:
 
     @property
     def owner(self) -> Owner:
-        """For whom the office records."""
+        """Return the person or unit on whose behalf the office records this subject's actions."""
         return Owner(self.name, deputy_id=self.deputy_id)
 
     @property
     def accounts(self) -> QuerySet[Membership]:
-        """The memberships of whoever answers for it, ended ones too."""
+        """Return the memberships of those who answer for the subject, including ended ones."""
         return Membership.objects.filter(deputy=self.deputy_id) if self.deputy_id else Membership.objects.none()
 
     def is_reader(self, member: Membership) -> bool:
-        """Whether this is one of `accounts`."""
+        """Return whether the membership is one of `accounts`."""
         return self.deputy_id is not None and self.deputy_id == member.deputy_id
 
     def has_left(self, day: date | None = None) -> bool:
-        """Whether its seat has ended by that day (today by default)."""
+        """Return whether the subject's mandate has ended by that day, which is today by default."""
         return (mandate := self.assessment.mandate) is not None and has_ended(mandate, day)
 
 
 class _Elected(Subject):
-    """A deputy's employer and post are public only by consent, and a namesake's mark may be just that."""
+    """The base for deputies. Public pages hide their post and any mark that reveals it, as those need consent."""
 
     @property
     def public_name(self) -> str:
@@ -157,11 +162,11 @@ class _Elected(Subject):
 
 
 class BareName(_Elected):
-    """A person who is on no roster. Tying the name to a mandate changes no word on a page or paper."""
+    """A person entered by name only. Tying the name to a mandate later does not change any page or paper."""
 
 
 class SeatedDeputy(_Elected):
-    """A deputy's mandate: the words come from the roster."""
+    """A deputy on the roster, which supplies the name and post."""
 
     @property
     def _mandate(self) -> Mandate:
@@ -201,11 +206,11 @@ class SeatedDeputy(_Elected):
 
 
 class Official(Subject):
-    """Somebody whom the congress appointed. The office records for them."""
+    """An official whom the congress appointed. The office records on their behalf."""
 
 
 class OfUnit(Subject):
-    """A subject for which the accounts of `assessment.department` write and answer; without one, the office records."""
+    """The base for subjects that the staff of `assessment.department` answer for. Without one, the office records."""
 
     is_person = False
 
@@ -231,7 +236,7 @@ class Unit(OfUnit):
 
     @property
     def plain_name(self) -> str:
-        """Brackets are a part of such names."""
+        """Return the whole name, because brackets in a unit's name are not a namesake's mark."""
         return self.name
 
 
@@ -261,46 +266,46 @@ KINDS: dict[str, type[Subject]] = {
 
 
 def named_by_roster(path: str = "") -> Q:
-    """Selects the subjects that have a `roster_entry`."""
+    """Return a condition for the subjects that have a `roster_entry`."""
     return Q((f"{path}kind", SubjectKind.DEPUTY))
 
 
 def bears_name(name: str | F) -> Q:
-    """Selects the bare names and officials that are this person, and the units that they head.
+    """Return a condition for the bare names and officials with this name, and the units that such a person heads.
 
-    A namesake is told apart by a mark, or by tying the name.
+    To exclude a namesake, the office adds a mark to the name or ties it to a mandate.
     """
     heads = Q(kind=SubjectKind.DEPARTMENT, post=name) & ~Q(post="")
     return Q(kind__in=[SubjectKind.NAME, SubjectKind.OFFICIAL], mandate=None, name=name) | heads
 
 
 def of_units_of(user_id: int, path: str = "") -> Q:
-    """Selects the subjects of the units for which this person has an account."""
+    """Return a condition for the subjects of the units in which this user has a role."""
     units = Membership.objects.filter(user=user_id, role=Role.DEPARTMENT, ended_at=None).exclude(department=None)
     return Q((f"{path}department__isnull", False), (f"{path}department__in", units.values("department")))
 
 
 def subject_columns(path: str = "") -> tuple[str, ...]:
-    """For `only` and `reads`: what `subject.name` is made of. Select `mandate__deputy` with it."""
+    """Return the columns that `subject.name` needs, for `only` and `reads`. Also select `mandate__deputy`."""
     of_mandate = ("last_post", "last_mark", "deputy__name", "deputy__mark", "deputy__employer_title")
     return tuple(path + column for column in ("kind", "name", *(f"mandate__{name}" for name in of_mandate)))
 
 
 def subject_value(column: str, path: str = "") -> Case:
-    """The subject's "name" (without a deputy's mark), "pinyin", "initials" or "strokes"."""
+    """Return an expression for the subject's "name" (without a deputy's mark), "pinyin", "initials" or "strokes"."""
     from_roster = When(named_by_roster(path), then=F(f"{path}mandate__deputy__{column}"))
     return Case(from_roster, default=F(path + column), output_field=CharField())
 
 
 def subject_order(path: str = "") -> Case:
-    """For `order_by`: the subjects' names in the order that the office has chosen. Units and projects by pinyin."""
+    """Return an expression that sorts people in the office's chosen order of names, and other subjects by pinyin."""
     is_person = Q((f"{path}kind__in", (SubjectKind.DEPUTY, SubjectKind.NAME, SubjectKind.OFFICIAL)))
     by_strokes = is_person & Q((f"{path}plan__congress__name_order", NameOrder.STROKES))
     return Case(When(by_strokes, then=subject_value("strokes", path)), default=subject_value("pinyin", path))
 
 
 def subject_name(path: str = "") -> Case:
-    """`subject.name`, for `values_list` and `annotate`."""
+    """Return an expression that equals `subject.name`, for `values_list` and `annotate`."""
     mandate = f"{path}mandate__"
     mark = mark_in_term(mandate)
     has_mark = named_by_roster(path) & Q(GreaterThan(mark, ""))
@@ -309,21 +314,21 @@ def subject_name(path: str = "") -> Case:
 
 
 def subject_key() -> Case:
-    """A number that tells a plan's subjects apart. Neither a corrected spelling nor a tie changes it."""
+    """Return an expression for a number that identifies a subject in its plan, even after a renaming or a tie."""
     return Case(When(named_by_roster(), then=F("mandate_id")), default=-F("pk"), output_field=BigIntegerField())
 
 
 def subject_search(path: str = "", *, spelt: bool = True) -> tuple[str, ...]:
-    """For `search` of a table: a part of the name, or with `spelt` the beginning of its pinyin or initials."""
+    """Return the lookups for a table's `search`: part of the name and, with `spelt`, a pinyin or initials prefix."""
     lookups = ("name__mentions", "pinyin__istartswith", "initials__istartswith") if spelt else ("name__mentions",)
     return tuple(f"{path}{holder}{lookup}" for holder in ("mandate__deputy__", "") for lookup in lookups)
 
 
 def name_contains(typed: str, path: str = "") -> Q:
-    """Selects the subjects with this in their name."""
+    """Return a condition for the subjects whose name contains the typed text."""
     return Q(*((lookup, typed) for lookup in subject_search(path, spelt=False)), _connector=Q.OR)
 
 
 def applying(rules: Iterable[str], subjects: str) -> tuple[str, ...]:
-    """Those of these keys of rules that mean something for a plan with such subjects."""
+    """Return those of the rule keys that apply to a plan with this kind of subject."""
     return tuple(key for key in rules if subjects == SubjectKind.DEPUTY or key not in RULES_FOR_DEPUTIES)

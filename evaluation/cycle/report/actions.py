@@ -99,7 +99,7 @@ def open_reports(*, assessments: Sequence[Assessment], by: Membership) -> None:
     if fresh:
         check_under_way(fresh[0].plan)
         due = due_on(fresh[0].plan, Stage.DRAFTING)
-        opened = DutyReport.objects.bulk_create(DutyReport(assessment=one, due_on=due) for one in fresh)
+        opened = DutyReport.objects.bulk_create(DutyReport(assessment=unopened, due_on=due) for unopened in fresh)
         log_events(by, "report.open_report", opened)
 
 
@@ -149,7 +149,7 @@ def return_report(
 
 @action(TAKE_BACK)
 def take_back_submission(*, report: DutyReport, by: Membership) -> Logged[DutyReport]:
-    """As if it had not been recorded, nor reviewed. A text stays as the draft."""
+    """Undo a submission and its reviews, as if they had never been recorded. Any text becomes the draft again."""
     version = handed_in(report)
     mistaken = [version.recording_id, *version.reviews.values_list("recording", flat=True)]
     withdraw_recordings(recordings_of(report).filter(pk__in=[pk for pk in mistaken if pk]))
@@ -178,7 +178,7 @@ def notice_key(review: ReportReview) -> str:
 def _review(version: ReportVersion, by: Membership, **decision: object) -> None:
     check_not_before(by, version.saved_at, _("That is when the report was submitted."))
     review = version.reviews.create(at=happened_at(by), by=by, recording=recording_of(by), **decision)
-    if version.recording_id is None:  # who submitted on paper is told on paper
+    if version.recording_id is None:  # a deputy who submitted on paper gets no notice here
         assessment = version.report.assessment
         announce(
             congress_id=assessment.plan.congress_id,
@@ -186,12 +186,12 @@ def _review(version: ReportVersion, by: Membership, **decision: object) -> None:
             key=notice_key(review),
             text=WAS_ACCEPTED if review.accepted else WAS_RETURNED,
             link=reverse("report", args=[assessment.code]),
-            outward=not review.accepted,  # good news is worth no telephone call
+            outward=not review.accepted,  # only a returned report is worth a message outside the site
         )
 
 
 def handed_in(report: DutyReport) -> ReportVersion:
-    """The latest submitted version."""
+    """Return the latest submitted version."""
     return report.versions.filter(submitted=True).latest("number")
 
 
@@ -220,17 +220,17 @@ def remove_remark(*, report: DutyReport, remark: int, by: Membership) -> Logged[
 @action(RESOLVE)
 def resolve_remark(*, report: DutyReport, remark: int, resolved: bool, by: Membership) -> Logged[None]:
     """Mark a comment as resolved or unresolved."""
-    found = PassageRemark.objects.filter(version__report=report, pk=remark)
-    found.update(resolved_at=timezone.now() if resolved else None)
+    matching = PassageRemark.objects.filter(version__report=report, pk=remark)
+    matching.update(resolved_at=timezone.now() if resolved else None)
     return Logged(None, {"remark": remark, "resolved": resolved})
 
 
-# -- The files in which reports arrived: kept with their text, or added afterwards.
+# -- The original files of reports, stored at submission or added afterwards.
 
 
 def keep_original(version: ReportVersion, *, name: str, data: bytes, is_added: bool = False) -> ReportOriginal:
-    """Store the file of a version, unchanged. The caller has asked who may."""
-    path = PurePath(name.replace("\\", "/"))  # one from a zip has its folder
+    """Store a version's original file, unchanged. The caller must have checked permissions."""
+    path = PurePath(name.replace("\\", "/"))  # a name from a zip includes its folder
     ending = path.suffix.lower() if path.suffix[1:].isalnum() and path.suffix.isascii() else ""
     original = ReportOriginal(report=version.report, name=path.name[-120:], is_added=is_added)
     original.file.save(f"{version.report.assessment.code}-{version.number}{ending[:6]}", ContentFile(data))
@@ -268,7 +268,7 @@ def save_version(*, report: DutyReport, by: Membership, file_name: str = "") -> 
 def freeze_version(
     report: DutyReport, by: Membership, *, file_name: str = "", submitted: bool = False
 ) -> ReportVersion:
-    """Write the present text of a locked report as its next version. Raises NothingWritten for an empty text."""
+    """Save the current text as the next version. The caller must hold the report's lock. Raises NothingWritten."""
     if not report.text.strip():
         raise NothingWritten
     counted = count(report.text)
@@ -349,14 +349,14 @@ def upload_draft(
 
 
 def read_report(data: bytes, file_name: str) -> ExtractedText:
-    """Raises NoTextInScan, and the refusals of `documents.extraction`."""
+    """Extract the text of an uploaded report. Raises NoTextInScan, and the refusals of `documents.extraction`."""
     if is_picture_or_pdf(data):
         raise NoTextInScan
     return extract_text(data, file_name)
 
 
 def text_of(extracted: ExtractedText) -> str:
-    """The text with each short table row joined into one line. Longer rows keep their paragraphs."""
+    """Return the text with each short table row joined into one line. Longer rows keep their paragraphs."""
     return extracted.with_short_rows(LONGEST_ROW)
 
 
@@ -388,10 +388,14 @@ def submit_report(
 ) -> Logged[DutyReport]:
     """Submit the current text as a version. `covered` holds the `order` of each content item it covers.
 
-    Only for whoever records it: `on_paper` submits no text at all, and `as_received` takes a text of any length.
-    `unread_file`, the name and bytes of a Word file in which no text could be read, goes to the reviewer as on paper.
-    Where no review is demanded, the version is the final text at once.
-    Raises QuestionsLeft, OverLimit, UnderMinimum, NotRecordable, DayTooEarly.
+    Two options are only for somebody who records the submission on the deputy's behalf: `on_paper` submits no text at
+    all, and `as_received` accepts a text of any length.
+
+    `unread_file` is the name and bytes of a Word file whose text could not be extracted. It is treated like a report on
+    paper, with the file attached for the reviewer.
+
+    If the plan requires no review, the version is accepted at once. Raises QuestionsLeft, OverLimit, UnderMinimum,
+    NotRecordable, DayTooEarly.
     """
     if (on_paper or as_received) and recording_of(by) is None:
         raise NotRecordable
@@ -417,14 +421,14 @@ def submit_report(
 
 
 def _submitted_version(report: DutyReport, by: Membership) -> ReportVersion:
-    """A file that was imported and not edited is submitted as the version that it is, not as a second one."""
+    """Return the version to submit: the last one if it is an unedited upload, or else a new one."""
     last = report.versions.last()
     unedited = last is not None and last.file_name and not last.submitted and last.text == report.text
     return last if last and unedited else freeze_version(report, by)
 
 
 def _paper_version(report: DutyReport, by: Membership) -> ReportVersion:
-    """A version without text. A draft that was begun here stays in the history, and is not what was submitted."""
+    """Create a version without text for a report on paper. Any draft is first saved as an unsubmitted version."""
     last = report.versions.last()
     if report.text.strip() and (last is None or last.text != report.text):
         last = freeze_version(report, by)
@@ -440,7 +444,10 @@ def questions_left(text: str) -> QuestionsLeft | None:
 
 
 def length_refusal(report: DutyReport) -> OverLimit | UnderMinimum | None:
-    """Questions never count. The plan's headings count towards the minimum only in a report that came as a file."""
+    """Return the refusal for a report that is too long or too short, or None.
+
+    Prompting questions never count. The plan's headings count towards the minimum only if the report was uploaded.
+    """
     rules, text = Rules.of(report.assessment.plan.parameters), without_questions(report.text)
     written = text
     if rules.word_minimum and not report.versions.exclude(file_name="").exists():
@@ -449,7 +456,10 @@ def length_refusal(report: DutyReport) -> OverLimit | UnderMinimum | None:
 
 
 def wrong_length(rules: Rules, low: int, high: int) -> OverLimit | UnderMinimum | None:
-    """Word's count depends on the font; the figure that is kinder to the deputy applies."""
+    """Return the refusal for a word count outside the plan's limits, or None.
+
+    Word's count depends on the font, so it is given as a range. The end that favours the deputy applies.
+    """
     if rules.word_limit and low > rules.word_limit:
         return OverLimit(words=low, limit=rules.word_limit, excess=low - rules.word_limit)
     if high < rules.word_minimum:
@@ -466,7 +476,7 @@ def withdraw_report(*, report: DutyReport, by: Membership) -> Logged[DutyReport]
     return Logged(report)
 
 
-# -- Bulk upload: store the files, and extract their text in the background for the sheet of reports.
+# -- Bulk upload: store the files, and extract their text in the background for the entry sheet of reports.
 
 
 READ_FILES = "report.read_files"
@@ -477,13 +487,13 @@ MOST_FILES = 300
 def store_files(*, plan: Plan, files: Sequence[tuple[str, bytes]], by: Membership) -> ReportBatch:
     """Store the files, unpacking zips, and queue text extraction. Raises TooManyFiles, UploadsTooLarge.
 
-    Zips are opened before the transaction begins, so that nobody waits for them.
-    The files that this user sent before stay, unless one of these has the same name.
+    Zips are unpacked before the transaction begins, so that no lock is held meanwhile. The user's earlier files are
+    kept, unless a new file has the same name.
     """
     TAKE_FILES.check(by, plan)
     rows: list[ReportFile] = []
     for name, data in files:
-        rows += _documents(name, data)
+        rows += _unpack_upload(name, data)
         if sum(len(row.data) for row in rows) > MAX_REQUEST:  # zips may unpack to much more than was sent
             raise UploadsTooLarge(limit=MAX_REQUEST >> 20)
     if len(rows) > MOST_FILES:
@@ -493,7 +503,10 @@ def store_files(*, plan: Plan, files: Sequence[tuple[str, bytes]], by: Membershi
 
 @action(TAKE_FILES)
 def store_unpacked(*, plan: Plan, unpacked: Sequence[ReportFile], by: Membership) -> Logged[ReportBatch]:
-    """Deletes this user's previous batch for the plan and all expired batches. Raises TooManyFiles."""
+    """Store the files as a new batch, which takes over from the user's previous one. Raises TooManyFiles.
+
+    All expired batches are deleted as well.
+    """
     ReportBatch.objects.filter(made_at__lt=timezone.now() - RETENTION).delete()
     batch = ReportBatch.objects.create(plan=plan, by=by)
     earlier = ReportBatch.objects.filter(plan=plan, by=by).exclude(pk=batch.pk)
@@ -509,14 +522,14 @@ def store_unpacked(*, plan: Plan, unpacked: Sequence[ReportFile], by: Membership
     return Logged(batch, {"files": len(unpacked)})
 
 
-def _documents(name: str, data: bytes) -> list[ReportFile]:
+def _unpack_upload(name: str, data: bytes) -> list[ReportFile]:
     try:
         inside = unpack(data, name)
     except Refusal as refusal:
         return [ReportFile(name=name[-120:], data=b"", refusal=str(refusal), read_at=timezone.now())]
     return [
-        ReportFile(name=each[-120:], data=content)
-        for each, content in (inside if inside is not None else [(name, data)])
+        ReportFile(name=file_name[-120:], data=content)
+        for file_name, content in (inside if inside is not None else [(name, data)])
     ]
 
 
@@ -527,7 +540,7 @@ def read_files(*, batch: ReportBatch, progress: Callable[[int, int], None]) -> N
         if file.read_at is None:
             try:
                 file.text = text_of(read_report(file.content(), file.name))
-            except (LibreOfficeMissing, ConversionFailed) as refusal:  # nothing speaks against keeping it
+            except (LibreOfficeMissing, ConversionFailed) as refusal:  # the file can be kept without text
                 file.refusal = "" if is_document(file.name, file.content()) else str(refusal)
             except Refusal as refusal:
                 file.text, file.refusal = "", str(refusal)
@@ -541,8 +554,8 @@ def read_files(*, batch: ReportBatch, progress: Callable[[int, int], None]) -> N
 
 @action(TAKE_BACK_REVIEW)
 def take_back_review(*, report: DutyReport, by: Membership, reason: str) -> Logged[DutyReport]:
-    """The report is as before it was last accepted or returned. Raises ReasonMissing, RevisedSince."""
-    words, version = given_reason(reason), handed_in(report)
+    """Undo the last acceptance or return of the report. Raises ReasonMissing, RevisedSince."""
+    stated_reason, version = given_reason(reason), handed_in(report)
     if report.state == ReportState.RETURNED and report.draft != version.text:
         raise RevisedSince
     *earlier, review = version.reviews.all()
@@ -554,12 +567,12 @@ def take_back_review(*, report: DutyReport, by: Membership, reason: str) -> Logg
     else:
         report.state, report.accepted, report.draft = ReportState.SUBMITTED, None, version.text
     report.save(update_fields=["state", "accepted", "draft"])
-    return Logged(report, {"version": version.number, "reason": words, "accepted": review.accepted})
+    return Logged(report, {"version": version.number, "reason": stated_reason, "accepted": review.accepted})
 
 
 @action(TAKE_BACK_EXTENSION)
 def take_back_extension(*, report: DutyReport, by: Membership, reason: str) -> Logged[DutyReport]:
-    """The plan's deadline holds again."""
+    """Undo an extension, so that the plan's deadline applies again."""
     facts = {"reason": given_reason(reason)}
     report.due_on, report.extension_reason = due_on(report.assessment.plan, Stage.DRAFTING), ""
     report.save(update_fields=["due_on", "extension_reason"])

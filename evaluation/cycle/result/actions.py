@@ -1,4 +1,4 @@
-"""What people do with results."""
+"""Actions on results: creating them, telling the deputies, and handling objections."""
 
 from datetime import date, datetime, time, timedelta
 
@@ -55,9 +55,9 @@ from voting.states import SIGNED, State
 
 
 def take_over_remarks(poll: Poll, asked: dict[int, Assessment]) -> None:
-    """Keep the remarks of a certified vote; `asked` is who stands behind which question. Too few voters: none.
+    """Copy a certified poll's remarks into `VoterRemark` rows, which wait for the office to read them.
 
-    Each waits until the office has read it.
+    `asked` maps each subject's number on the ballot to its assessment. No remarks are copied if too few people voted.
     """
     try:
         by_question = remarks(poll)
@@ -65,40 +65,41 @@ def take_over_remarks(poll: Poll, asked: dict[int, Assessment]) -> None:
         by_question = {}
     VoterRemark.objects.filter(assessment__in=asked.values()).delete()
     VoterRemark.objects.bulk_create(
-        _comment(text, about)
-        for number, about in asked.items()
-        for text in sorted(by_question.get(number, ()))  # an order that says nothing about who wrote them
+        _comment(text, assessment)
+        for number, assessment in asked.items()
+        for text in sorted(by_question.get(number, ()))  # sorted, so that the order does not reveal who wrote them
     )
 
 
-def _comment(text: str, about: Assessment) -> VoterRemark:
+def _comment(text: str, assessment: Assessment) -> VoterRemark:
     if says_nothing(text):
-        return VoterRemark(assessment=about, text=text, state=RemarkState.WITHHELD, state_reason=NO_OPINION)
-    return VoterRemark(assessment=about, text=text, state=RemarkState.UNREAD)
+        return VoterRemark(assessment=assessment, text=text, state=RemarkState.WITHHELD, state_reason=NO_OPINION)
+    return VoterRemark(assessment=assessment, text=text, state=RemarkState.UNREAD)
 
 
 @action(MAKE_RESULTS)
 def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
-    """Turn the certified or the recorded tally into results by the plan's rule, in the order of the agenda.
+    """Turn the certified or recorded tally into results by the plan's grading rule, in the order of the agenda.
 
-    Asked again it changes nothing; after a new round it replaces results that nobody was told. A meeting that adds
-    to another makes that one's results, once every group is counted.
+    Calling it again changes nothing. After a new round, it replaces the results that nobody has been told. For a
+    meeting with `adds_to`, it makes the main meeting's results once every group of voters has been counted.
+
     Raises NotCertified, PracticeHasNoResult, AlreadyNotified, ResultAltered.
     """
     if meeting.practice:
         raise PracticeHasNoResult
-    first, poll, tally = meeting.adds_to or meeting, poll_of(meeting), tally_of(meeting)
+    main_meeting, poll, tally = meeting.adds_to or meeting, poll_of(meeting), tally_of(meeting)
     if tally is None and (poll is None or poll.state not in SIGNED):
         raise NotCertified
-    for voted in filter(None, map(poll_of, [first, *added_to(first)])):
+    for voted in filter(None, map(poll_of, [main_meeting, *added_to(main_meeting)])):
         if voted.state in SIGNED:
             check_result(voted)
-    had_results = results_of(first).filter(poll_code=first.poll_code).exists()
+    had_results = results_of(main_meeting).filter(poll_code=main_meeting.poll_code).exists()
     made = from_joint_count(meeting, by)
     results = [result for result, _fresh in made]
     if not any(fresh for _result, fresh in made):
         return Logged(results, facts=None)
-    if not had_results and (own := poll_of(first)):
+    if not had_results and (own := poll_of(main_meeting)):
         places = {result.assessment.code: result.assessment for result in results}
         numbered = enumerate((subject.ref for subject in own.subjects()), start=1)
         take_over_remarks(own, {number: places[ref] for number, ref in numbered if ref in places})
@@ -109,9 +110,14 @@ def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
 
 
 def _results_to_tell(meeting: Meeting, by: Membership) -> list[Result]:
-    """A meeting that adds to another tells none. Raises NoResultYet, OthersNotCounted, DecisionNeeded."""
+    """Make and return the results to be told. The list is empty for a meeting whose votes add to another's.
+
+    Raises NoResultYet, OthersNotCounted, DecisionNeeded.
+    """
     results = make_results(meeting=meeting, by=by)
-    waiting_for = [] if meeting.voter_group else [each for each in undecided(meeting) if each.kind != "group"]
+    waiting_for = (
+        [] if meeting.voter_group else [shortfall for shortfall in undecided(meeting) if shortfall.kind != "group"]
+    )
     if waiting_for:
         raise DecisionNeeded(shortfalls=" ".join(map(shortfall_words, waiting_for)))
     if meeting.adds_to_id:
@@ -126,14 +132,14 @@ def _results_to_tell(meeting: Meeting, by: Membership) -> list[Result]:
 
 @action(ANNOUNCE)
 def announce_results(*, meeting: Meeting, by: Membership, announced_on: date | None = None) -> Logged[list[Result]]:
-    """Announce the certified results in the hall and on the wall. Raises NotOnTheSpot, NoResultYet.
+    """Announce the certified results at the meeting and on the hall screen.
 
-    Results that were not made yet are made now; results announced already stay as they are.
-    `announced_on`: the day, if it is entered afterwards. Raises DayTooEarly, DayInFuture.
+    Missing results are made first, and those already announced are left alone. Pass `announced_on` to record an
+    announcement afterwards. Raises NotOnTheSpot, NoResultYet, DayTooEarly, DayInFuture.
     """
     if rules_of(meeting).announce != "on_the_spot":
         raise NotOnTheSpot
-    votes = meeting, *meeting.additions.filter(run_off_seats__gt=0)  # the results hold the votes of run-offs
+    votes = meeting, *meeting.additions.filter(run_off_seats__gt=0)  # the results include the run-offs
     if announced_on:
         last_vote = max((vote.starts_at for vote in votes if tally_of(vote)), default=meeting.starts_at)
         check_event_day(announced_on, last_vote, _("That is the day of the meeting."))
@@ -152,16 +158,19 @@ def announce_results(*, meeting: Meeting, by: Membership, announced_on: date | N
     for vote in votes:
         untold = vote.tallies.filter(correction=None, notified_on=None)
         untold.update(notified_on=day, announced_at_meeting=day == timezone.localdate(vote.starts_at))
-    _complete(meeting, steps.ANNOUNCE, by)
-    first = meeting.adds_to if meeting.run_off_seats else None
-    if first and (tally := tally_of(first)) and not (tally.notified_on or open_ties(first)):
-        # the tie was the last thing that it waited for
-        announce_results(meeting=first, by=by, announced_on=announced_on)
+    _complete_step(meeting, steps.ANNOUNCE, by)
+    main_meeting = meeting.adds_to if meeting.run_off_seats else None
+    if main_meeting and (tally := tally_of(main_meeting)) and not (tally.notified_on or open_ties(main_meeting)):
+        # The main meeting's announcement was only waiting for this run-off.
+        announce_results(meeting=main_meeting, by=by, announced_on=announced_on)
     return Logged(results, {"results": len(fresh)} if fresh else None)
 
 
 def _time_announced(meeting: Meeting, day: date) -> datetime:
-    """Return the earliest time on that day. Figures that were typed on it count as read out after their entry."""
+    """Return the time to store for a backdated announcement: the earliest possible on that day.
+
+    If the tally was entered on the same day, that is just after its entry.
+    """
     earliest = max(timezone.make_aware(datetime.combine(day, time.min)), meeting.starts_at)
     tally = tally_of(meeting)
     if tally and timezone.localdate(tally.recorded_at) == day:
@@ -171,7 +180,7 @@ def _time_announced(meeting: Meeting, day: date) -> datetime:
 
 @action(KEEP_PRIVATE)
 def keep_results_private(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
-    """Keep the certified results for private feedback; the host reads out the sentence that says so.
+    """Keep the certified results private, to be told to each deputy in person. The chair says so at the meeting.
 
     Raises OnTheSpot, NoResultYet.
     """
@@ -182,12 +191,12 @@ def keep_results_private(*, meeting: Meeting, by: Membership) -> Logged[list[Res
     fresh = poll is not None and poll.state == State.CERTIFIED
     if poll is not None and fresh:
         keep_result_private(poll=poll, by=organiser(by))
-    _complete(meeting, steps.PRIVATE, by)
+    _complete_step(meeting, steps.PRIVATE, by)
     return Logged(results, {"results": len(results)} if fresh else None)
 
 
-def _complete(meeting: Meeting, kind: str, by: Membership) -> None:
-    """Tick the line of the run sheet, if it is the line that is open."""
+def _complete_step(meeting: Meeting, kind: str, by: Membership) -> None:
+    """Complete the current step of the run sheet, if it is of this kind."""
     meeting.refresh_from_db()
     due = open_step(meeting) if meeting.state == MeetingState.UNDER_WAY else None
     if due is not None and due.kind == kind:
@@ -203,18 +212,18 @@ def feed_back(*, result: Result, text: str, by: Membership) -> Logged[Result]:
     result.notified_at, result.notified_entered_at, result.notified_by = happened_at(by), timezone.now(), by
     result.save(update_fields=["notified_at", "notified_entered_at", "notified_by"])
     if text.strip():
-        _worded(result, text)
+        _save_feedback_text(result, text)
     record_handover(result, happened_on(by))
     return Logged(result)
 
 
 @action(WRITE_LETTER)
 def write_letter(*, result: Result, text: str, by: Membership) -> Logged[Result]:
-    """The words of the feedback letter, which may be printed before the result is told. Raises NoText."""
-    return Logged(_worded(result, text))
+    """Save the text of the feedback letter, so that it can be printed before the result is told. Raises NoText."""
+    return Logged(_save_feedback_text(result, text))
 
 
-def _worded(result: Result, text: str) -> Result:
+def _save_feedback_text(result: Result, text: str) -> Result:
     if not text.strip():
         raise NoText
     result.feedback_text = text.strip()
@@ -224,7 +233,7 @@ def _worded(result: Result, text: str) -> Result:
 
 @action(ACKNOWLEDGE)
 def acknowledge_result(*, result: Result, by: Membership) -> Logged[Result]:
-    """The deputy has taken note of the own result, or of the answer to an objection. Raises DayTooEarly."""
+    """Record that the deputy has seen their result, or the answer to their objection. Raises DayTooEarly."""
     answered = result.objections.exclude(answered_at=None).last()
     _check_after_being_told(by, answered.answered_at if answered else result.notified_at)
     result.acknowledged_at = happened_at(by)
@@ -234,9 +243,9 @@ def acknowledge_result(*, result: Result, by: Membership) -> Logged[Result]:
 
 @action(OBJECT)
 def raise_objection(*, result: Result, text: str, by: Membership, admit_late: bool = False) -> Logged[Objection]:
-    """The deputy objects to the own result. Raises NoText, LateObjection, DayTooEarly.
+    """Record the deputy's objection to their result. Raises NoText, LateObjection, DayTooEarly.
 
-    Whoever records it may give a scan instead of the text, and may admit an objection that was made too late.
+    Somebody who records it on the deputy's behalf may attach a scan instead of a text, and may admit a late objection.
     """
     entry = entry_of(by)
     if not text.strip() and not (entry and entry.scans):
@@ -249,7 +258,7 @@ def raise_objection(*, result: Result, text: str, by: Membership, admit_late: bo
     result.acknowledged_at = None
     result.save(update_fields=["acknowledged_at"])
     objection = Objection.objects.create(result=result, text=text.strip(), raised_by=by)
-    objection.raised_at = happened_at(by)  # the column takes the present time when a row is made
+    objection.raised_at = happened_at(by)  # `auto_now_add` ignores a value passed to `create`
     objection.save(update_fields=["raised_at"])
     return Logged(objection)
 
@@ -260,7 +269,7 @@ def _check_after_being_told(by: Membership, told: datetime | None) -> None:
 
 @action(ANSWER)
 def answer_objection(*, result: Result, answer: str, by: Membership) -> Logged[Objection]:
-    """Answer in writing; the figures stay, for nothing is corrected after certification. Raises NoText."""
+    """Record the written answer to an objection. The result's figures do not change. Raises NoText."""
     if not answer.strip():
         raise NoText
     objection = result.objections.get(answered_at=None)

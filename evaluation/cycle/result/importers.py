@@ -1,4 +1,4 @@
-"""A table of totals or of score sheets, previewed like any other. It fills the tally form, which alone saves."""
+"""Imports a table of totals or of scored ballots. The import only fills in the tally form, and saves nothing itself."""
 
 from typing import Any
 
@@ -23,11 +23,11 @@ from evaluation.cycle.result.tally.actions import may_be_rated
 from evaluation.cycle.result.tally.transitions import CORRECT_TALLY, RECORD_TALLY
 from evaluation.cycle.result.tally.upload import TallyReading, ballot_of, layout_of, read_tally
 
-READ = "read"  # in the form's address, and in the session with the figures
+READ = "read"  # the query parameter, and the suffix of the session key that holds the figures
 
 
 class TallyImporter(Importer):
-    """`target`: the meeting's code."""
+    """The importer for a meeting's tally. Its `target` is the meeting's code."""
 
     kind = "tally"
     button = _("Fill in the tally sheet")
@@ -62,7 +62,7 @@ class TallyImporter(Importer):
 
     @property
     def memory(self) -> str:
-        """A column that one ballot leaves out may count on another."""
+        """Return the key for remembered answers. It includes the plan, because plans have different ballots."""
         return f"{self.kind}:{self.meeting.plan.code}"
 
     def read(
@@ -83,7 +83,7 @@ class TallyImporter(Importer):
 
 
 def figures_read(request: MemberRequest, code: str) -> dict[str, Any]:
-    """What the preview handed to this meeting's form, by field."""
+    """Return the figures that the import's preview left in the session for this meeting, by form field."""
     kept = request.session.get(f"tally-{READ}", {}) if READ in request.GET else {}
     cells = kept["cells"] if kept.get("meeting") == code else {}
     return {name: tuple(figure) if isinstance(figure, list) else figure for name, figure in cells.items()}

@@ -1,4 +1,4 @@
-"""A meeting's count is taken back: a recorded tally by the office, a certified count after two officers voided it."""
+"""Actions that withdraw a meeting's count: a recorded tally, or a certified poll that two officers have voided."""
 
 from django.http import HttpRequest
 from django.urls import reverse
@@ -32,9 +32,9 @@ from voting.states import State
 
 @action(WITHDRAW_TALLY)
 def withdraw_tally(*, meeting: Meeting, reason: str, by: Membership) -> Logged[Meeting]:
-    """The meeting waits for its count again. The entry stays, and the next one corrects it for this reason.
+    """Withdraw the recorded tally, so that the meeting awaits its count again. Raises ReasonMissing, BuiltUpon.
 
-    Raises ReasonMissing, BuiltUpon.
+    The entry is kept, and the next entry is stored as its correction, with this reason.
     """
     why = given_reason(reason)
     check_not_rated_again(meeting)
@@ -65,7 +65,10 @@ def set_tally_aside(meeting: Meeting, reason: str) -> None:
 
 
 def without_count(meeting: Meeting, by: Membership) -> list[Line]:
-    """Bring the results in line with a count that is gone. Without a run-off the first vote stands as it was."""
+    """Update the results after a meeting's count was withdrawn, and return the text of any that were removed.
+
+    If only a run-off or a further hall was withdrawn, the results are recomputed from the remaining counts.
+    """
     let_decisions_lapse(meeting)
     first = Meeting.objects.select_related("plan").get(pk=meeting.adds_to_id or meeting.pk)
     before = {result.pk: result for result in standing_results(first)}
@@ -82,7 +85,7 @@ def without_count(meeting: Meeting, by: Membership) -> list[Line]:
 
 @action(WITHDRAW_ANNOUNCEMENT)
 def withdraw_announcement(*, meeting: Meeting, reason: str, by: Membership) -> Logged[Meeting]:  # noqa: ARG001 - for `@action`
-    """The results of a recorded tally were not announced after all. One that has had a reply stays told."""
+    """Undo the announcement of a recorded tally's results. A result that the deputy has responded to stays told."""
     why = given_reason(reason)
     for result in standing_results(meeting).filter(state=ResultState.ANNOUNCED):
         untell(result)
@@ -92,7 +95,7 @@ def withdraw_announcement(*, meeting: Meeting, reason: str, by: Membership) -> L
 
 @action(WITHDRAW_VOID_COUNT)
 def withdraw_void_count(*, meeting: Meeting, by: Membership) -> Logged[Meeting]:
-    """The results of a count that two officers have voided go, for the reason that they gave."""
+    """Withdraw the results of a poll that two officers have voided, with the reason that they gave."""
     poll = poll_of(meeting)
     while poll is not None and poll.state != State.VOID:
         poll = poll.previous
@@ -105,7 +108,10 @@ def withdraw_void_count(*, meeting: Meeting, by: Membership) -> Logged[Meeting]:
 
 
 def count_voided(request: HttpRequest, poll: Poll) -> str:
-    """The hook of `voting`. A meeting that is over has no run sheet to go back to."""
+    """Withdraw the results when `voting` reports a voided poll, if the user may do so.
+
+    Return the URL of the meeting's page if the meeting is closed and so has no run sheet to return to, or else "".
+    """
     meeting, by = Meeting.objects.filter(poll_code=poll.code).first(), getattr(request, "membership", None)
     if meeting is None or by is None:
         return ""

@@ -1,7 +1,7 @@
-"""A deputy's history of reports: those held here, those imported, and those confirmed from a lower office's return.
+"""Reads a deputy's history of duty reports: those made here, those imported, and those in a lower office's return.
 
-Each kind is a `ReportSource`. `reports_of` returns the reports with their votes and grades. `reported_years` reads the
-same rows, and returns only their years.
+Each of the three is a `ReportSource`. `reports_of` returns the reports with their votes and grades. `reported_years`
+reads the same rows, but returns only their years.
 """
 
 from collections import defaultdict
@@ -19,11 +19,11 @@ from evaluation.base.roster.seats.own_terms import Service, services
 
 Mandates = Collection[int] | QuerySet[Mandate]
 Votes = tuple[tuple[str, int], ...]
-ABSTAINED, INVALID = "弃权", "无效"  # headings of an imported list
+ABSTAINED, INVALID = "弃权", "无效"  # column headings in an imported list
 
 
 class Origin(StrEnum):
-    """Where a report is on record. Of several rows about one report, that of the first origin here is told."""
+    """Where a report is recorded. If several rows describe one report, the origin listed first here is preferred."""
 
     HELD = "held"
     RETURNED = "returned"
@@ -32,7 +32,7 @@ class Origin(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outcome:
-    """The result of a report. `votes` has the grades alone; `voters` is None where nobody stated their number."""
+    """The result of a report. `votes` leaves out abstentions and invalid votes; `voters` is None if unknown."""
 
     grade: str = ""
     votes: Votes = ()
@@ -43,22 +43,22 @@ class Outcome:
 
     @property
     def unaccounted(self) -> int:
-        """Return the number of voters for whom no column of a file accounts. They count as abstaining."""
+        """Return the number of voters who appear in no column of the imported file. They count as abstaining."""
         cast = sum(count for _grade, count in self.votes) + self.abstained + self.invalid
         return max((self.voters or 0) - cast, 0)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Report:
-    """One duty report.
+    """One duty report, from any source.
 
-    row_id    the ID of its assessment, its confirmed row or its `PriorReport`
-    first_day of one held here: the day of its first meeting; `day` is that of the meeting that rated it
-    is_rated  it has votes or a grade, even if the reader may not see them
-    outcome   None if the reader may not see it
-    office    the lower office that returned it
-    is_listed the office's list of earlier reports has it, and not only a roster
-    further   the other rows that are on record about it
+    `row_id` is the ID of its assessment, of its confirmed row in a return, or of its `PriorReport`. For a report made
+    here, `first_day` is the day of its first meeting, and `day` that of the meeting that rated it.
+
+    `is_rated` is true if it has votes or a grade, even if `outcome` is None because the reader may not see them.
+
+    `office` names the lower office whose return has it. `is_listed` is true if it is in the office's list of earlier
+    reports, and not only on a roster. `further` holds the other rows that describe the same report.
     """
 
     origin: Origin
@@ -81,10 +81,10 @@ class Report:
 
 
 class ReportSource(NamedTuple):
-    """One kind of report.
+    """One source of reports.
 
-    rows  all its rows, each with a `mandate` and the annotation `report_year`
-    read  makes reports of some of those rows, for a reader
+    `rows` returns all its rows, each with a `mandate` and the annotation `report_year`. `read` turns some of those rows
+    into `Report` objects for a given reader.
     """
 
     rows: Callable[[], QuerySet[Any]]
@@ -92,35 +92,36 @@ class ReportSource(NamedTuple):
 
 
 def reports_of(mandates: Mandates, reader: Membership | None, years: Collection[int] | None = None) -> list[Report]:
-    """Return the reports made in these seats, by deputy, year and day. The number of queries is fixed.
+    """Return the reports of these mandates, sorted by deputy, year and day, with a fixed number of queries.
 
-    Each has its outcome if `reader` may see it. Without a reader all have: that is for calculations, which show none.
+    A report has its outcome only if `reader` may see it. With `reader=None` all reports have one, so pass None only for
+    calculations that display no outcome.
     """
     origins = {origin for _seat, _year, origin in _on_record(mandates, years)}
     by_year: dict[tuple[int, int], list[Report]] = defaultdict(list)
     for origin in origins:
         for row in REPORT_SOURCES[origin].read(_rows_of(origin, mandates, years), reader):
             by_year[row.deputy_id, row.year].append(row)
-    return [report for key in sorted(by_year) for report in _joined(by_year[key])]
+    return [report for key in sorted(by_year) for report in _merge_rows(by_year[key])]
 
 
 def is_one_report(day: date | None, other_day: date | None) -> bool:
-    """Return whether two rows of one deputy and year are one report: unless both state a day, and the days differ."""
+    """Return whether two rows of one deputy and year describe the same report. They do unless their days differ."""
     return day is None or other_day is None or day == other_day
 
 
-def _joined(rows: Sequence[Report]) -> Iterator[Report]:
-    """Yield the reports of one deputy and year. A row without a day belongs to the first of them."""
+def _merge_rows(rows: Sequence[Report]) -> Iterator[Report]:
+    """Merge one deputy's rows of one year into a report for each day. A row without a day joins the first report."""
     days = sorted({row.day for row in rows if row.day})
     by_day: dict[date | None, list[Report]] = {day: [] for day in days} or {None: []}
     for row in sorted(rows, key=_precedence):
         by_day[row.day or next(iter(by_day))].append(row)
-    for day, (told, *further) in by_day.items():
-        yield replace(told, day=day, further=tuple(further))
+    for day, (preferred, *further) in by_day.items():
+        yield replace(preferred, day=day, further=tuple(further))
 
 
 def _precedence(row: Report) -> tuple[bool, int, bool, int]:
-    """A row with a result is told before one without, then by its origin, then the latest."""
+    """Return a sort key that puts the preferred row first: one with a result, then by origin, then the latest."""
     return not row.is_rated, list(Origin).index(row.origin), not row.is_listed, -row.row_id
 
 
@@ -148,14 +149,14 @@ def reported_years(mandates: Sequence[Mandate] | QuerySet[Mandate], day: date | 
 
 
 def years_in_service(mandates: Mandates, served: Mapping[int, Service]) -> dict[int, set[int]]:
-    """Return `reported_years` for a caller that has read the `services` of these mandates."""
+    """Return the same as `reported_years`, for a caller that has already loaded the mandates' `services`."""
     further_seats = {seat for service in served.values() for seat in service.seats}
     seats = Mandate.objects.filter(Q(pk__in=mandates) | Q(pk__in=further_seats))
     return years_covered(((seat, year) for seat, year, _origin in _on_record(seats)), served)
 
 
 def years_covered(rows: Iterable[tuple[int, int]], served: Mapping[int, Service]) -> dict[int, set[int]]:
-    """Return `reported_years` for a caller that has also read the reports. `rows` are their mandate IDs and years."""
+    """Return the same as `reported_years`, for a caller that already has the reports as (mandate ID, year) pairs."""
     further_seats = {seat for service in served.values() for seat in service.seats}
     by_seat: dict[int, set[int]] = defaultdict(set)
     for seat, year in rows:
@@ -168,7 +169,7 @@ def years_covered(rows: Iterable[tuple[int, int]], served: Mapping[int, Service]
 
 
 def outcome_of(prior: PriorReport) -> Outcome:
-    """Return what an imported row says of the result."""
+    """Return the outcome of an imported report."""
     counts = dict(prior.votes)
     abstained, invalid = counts.pop(ABSTAINED, 0), counts.pop(INVALID, 0)
     votes = tuple(counts.items())
@@ -178,7 +179,7 @@ def outcome_of(prior: PriorReport) -> Outcome:
 
 
 def grades_imported(congress_id: int, year: int) -> set[str]:
-    """Return the grades for which a year's imported rows have votes. One row lacks those whose cells were empty."""
+    """Return all grades that have votes in a year's imported reports. A single row omits its empty grades."""
     rows = PriorReport.objects.filter(mandate__term__congress=congress_id, year=year).order_by()
     headings = {grade for votes in rows.values_list("votes", flat=True).distinct() for grade, _count in votes}
     return headings - {ABSTAINED, INVALID}

@@ -1,4 +1,4 @@
-"""Keeping a paper as it left the office, and what the office decides about a copy."""
+"""Keeps copies of papers as they left the office, and records the office's decisions about outdated copies."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -52,9 +52,9 @@ from evaluation.cycle.plan.papers.registry import Entry
 
 @transaction.atomic
 def keep_printed(plan: Plan, handed: Sequence[Draft], by: Membership) -> None:
-    """Keep what the office takes away to print; the caller has asked who may.
+    """Keep copies of the papers that the office downloads to print. The caller must have checked permissions.
 
-    A draft plan has no archive. A sealed one keeps what is about rectification, and what replaces an outdated print.
+    Nothing is kept for a draft plan. For a sealed plan, only rectification papers and reprints of outdated copies are.
     """
     plan = lock_plan(holder_of(plan) if all(draft.entry.meeting_code for draft in handed) else plan)
     for draft in handed if plan.state in OUT else ():
@@ -74,32 +74,37 @@ def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
         return
     state = state_of_meeting(entry.meeting_code) if blank or entry.kind in BEFORE_A_MEETING else None
     if state == MeetingState.CLOSED:
-        return  # it is printed for the files, and was not in the hall
+        return  # this print was made after the meeting, so it was not used there
     standing = plan.copies_kept.filter(key=entry.key, is_sent=False, is_replaced=False).exclude(OF_A_FINAL)
     standing = standing.select_related("paper")
     same = next((copy for copy in standing if digest_of(copy.lines) == digest_of(lines)), None)
     if same:
         note_download(same)
-        is_redone = same.paper and not draft.is_in(same.paper) and _is_unsealed(same.paper)  # another date or template
-        is_redone = is_redone and same.paper and same.paper.edition == edition()  # not just a new release's wording
+        # the date or template changed
+        is_redone = same.paper and not draft.is_in(same.paper) and _is_unsealed(same.paper)
+        # and not just because of a new release
+        is_redone = is_redone and same.paper and same.paper.edition == edition()
         if same.paper and is_redone:
             former, same.paper = same.paper, store_draft(plan, draft, same.paper.file_name, by)
             same.save(update_fields=["paper"])
             drop_unused(former)
         return
-    if state != MeetingState.UNDER_WAY:  # else both were used in the hall
+    if state != MeetingState.UNDER_WAY:  # during the meeting, both prints count as used
         standing.update(is_replaced=True)
     paper = None if blank else store_draft(plan, draft, free_name(plan, entry, _name_of(plan, draft)), by)
     note_download(add_copy(plan, entry, paper, lines, by, is_form=blank))
 
 
 def note_download(*copies: KeptCopy) -> None:
-    """Note that somebody has taken these copies away."""
+    """Record that these copies were downloaded just now."""
     KeptCopy.objects.filter(pk__in=[copy.pk for copy in copies]).update(downloaded_at=timezone.now())
 
 
 def _name_of(plan: Plan, draft: Draft) -> str:
-    """A text that was sealed beside an outdated print cannot be dropped. Under its name the reprint takes its place."""
+    """Return the file name for a print. In a sealed plan, a reprint may reuse the name of a sealed draft.
+
+    That draft was sealed beside the outdated print and cannot be deleted, so the reprint supersedes it by name.
+    """
     made = filed_as(plan, draft.entry).filter(uploaded=False, letter=None, copies=None, file_name__endswith="版）.docx")
     beside = (
         [paper for paper in made.exclude(UNSEALED) if place_of(paper) == place_for(draft.entry)]
@@ -110,7 +115,7 @@ def _name_of(plan: Plan, draft: Draft) -> str:
 
 
 def store_draft(holder: Holder, draft: Draft, name: str, by: Membership) -> Paper:
-    """File a draft under this name, in the place of any that was made for the archive alone."""
+    """File a draft under this name, and delete earlier drafts of the same paper that were made only for the archive."""
     entry, plan = draft.entry, plan_of_holder(holder)
     paper = store_paper(
         data=draft.data,
@@ -144,7 +149,7 @@ def drop_unused(paper: Paper) -> None:
 def add_copy(
     holder: Holder, entry: Entry, paper: Paper | None, lines: Sequence[str], by: Membership, **facts: Any
 ) -> KeptCopy:
-    """Add a copy of this file. `lines`: what its facts said."""
+    """Create a `KeptCopy` of this file. `lines` is the paper's text in the standard wording."""
     about = f"（{entry.about}）" if entry.about else ""
     return holder.copies_kept.create(
         key=entry.key,
@@ -161,7 +166,10 @@ def add_copy(
 
 
 def follow_final(plan: Plan | None, key: str) -> None:
-    """After a final version came or went: the current one has a copy, which says what the facts said at its upload."""
+    """Update the kept copies after a final version was uploaded or withdrawn.
+
+    The current final version gets a copy, whose text is that of the generated paper at the time of the upload.
+    """
     if plan is None:
         return
     copies = plan.copies_kept.filter(key=key)
@@ -182,22 +190,23 @@ def follow_final(plan: Plan | None, key: str) -> None:
 
 
 def make_way(holder: Holder, key: str) -> None:
-    """Before a paper is sent: it takes the place of the copies so far.
+    """Mark a paper's earlier copies as replaced, before the paper is sent again.
 
-    A letter stays in the archive, as does a report that is corrected. One that was right is only filed anew.
+    An issued letter or an outdated report stays in the archive as sent. A report that was still correct no longer
+    counts as sent, because it is only being filed again.
     """
     earlier = holder.copies_kept.filter(key=key, is_replaced=False)
     earlier.filter(OF_A_FINAL).delete()
-    asked = list(earlier.filter(is_sent=True).values_list("pk", flat=True))
-    right = earlier.filter(is_sent=True, outdated_digest="", paper__letter=None, paper__final=None)
-    right.update(is_sent=False, final_step="")
+    sent_ids = list(earlier.filter(is_sent=True).values_list("pk", flat=True))
+    still_correct = earlier.filter(is_sent=True, outdated_digest="", paper__letter=None, paper__final=None)
+    still_correct.update(is_sent=False, final_step="")
     earlier.update(is_replaced=True)
-    if asked:
-        todos.refresh(KeptCopy, asked)
+    if sent_ids:
+        todos.refresh(KeptCopy, sent_ids)
 
 
 def keep_sent(holder: Holder, entry: Entry, paper: Paper, by: Membership) -> KeptCopy:
-    """Note that this file was issued or reported. A final version says what the facts said at its upload."""
+    """Keep a copy of a file that was issued or reported. For a final version, it holds the draft's text at upload."""
     congress, plan = congress_of(holder), plan_of_holder(holder)
     final = current_final(congress, plan, entry.key)
     lines = final.draft_lines if final and final.edition == edition() else lines_of(entry.facts())
@@ -212,7 +221,7 @@ def keep_sent(holder: Holder, entry: Entry, paper: Paper, by: Membership) -> Kep
 
 
 def compare_copies(copies: QuerySet[KeptCopy]) -> None:
-    """Note which are outdated, for the to-dos and for pages that cannot make so many papers."""
+    """Compare these copies with the current facts, and store which are outdated, for to-dos and pages to read."""
     for number in list(copies.values_list("pk", flat=True)):
         with transaction.atomic():
             row = KeptCopy.objects.select_for_update(of=["self"], no_key=True).filter(pk=number)
@@ -221,27 +230,29 @@ def compare_copies(copies: QuerySet[KeptCopy]) -> None:
 
 
 def compare_before_meeting(meeting: Meeting, **_signal: object) -> None:
-    """Its prints are not compared once it has begun, so a comparison that still waits is made now."""
+    """Run any pending comparison of the meeting's prints now, because they are not compared once it has begun."""
     plan = holder_of(meeting.plan)
     if comparisons(plan.pk).exclude(state=Job.State.DONE).exists():
         compare_copies(watched().filter(plan=plan, meeting_code=meeting.code, kind__in=BEFORE_A_MEETING))
 
 
 def note_another_day(meeting: Meeting, former: date, **_signal: object) -> None:
-    """Its prints are history by now. Those that bear the former day are outdated all the same."""
+    """Mark prints that bear the former day as outdated, when a meeting turns out to have been on another day."""
     prints = holder_of(meeting.plan).copies_kept.filter(
         meeting_code=meeting.code, kind__in=BEFORE_A_MEETING, is_form=False, is_sent=False, is_replaced=False
     )
-    no_text = digest_of(())  # none can be made now; a print that was outdated before keeps its own digest
+    # The current text cannot be generated any more, so an empty one stands in. Prints already outdated keep their
+    # digest.
+    no_text = digest_of(())
     for copy in prints.exclude(OF_A_FINAL).select_related("paper"):
-        if _bears(copy, timezone.localdate(meeting.starts_at)):
+        if _mentions_day(copy, timezone.localdate(meeting.starts_at)):
             prints.filter(pk=copy.pk, outdated_digest=no_text).update(outdated_digest="")
-        elif _bears(copy, former):
+        elif _mentions_day(copy, former):
             prints.filter(pk=copy.pk, outdated_digest="").update(outdated_digest=no_text)
 
 
-def _bears(copy: KeptCopy, day: date) -> bool:
-    """A paper for the hall is dated by its meeting. One that is sent ahead has a date of its own."""
+def _mentions_day(copy: KeptCopy, day: date) -> bool:
+    """Return whether the copy names this day in its text, or is dated by it. Papers sent ahead have their own date."""
     is_dated = copy.kind not in SENT_AHEAD and copy.paper is not None and copy.paper.written_on == day
     return is_dated or any(day_words(day) in line for line in copy.lines)
 
@@ -259,7 +270,7 @@ def _note_comparison(copy: KeptCopy) -> None:
 
 
 def _follow_edition(copy: KeptCopy) -> None:
-    """What was right stays right in the new wording, and what was answered stays answered."""
+    """Move a copy to this release's wording. A correct copy stays correct, and an accepted one stays accepted."""
     lines = present_lines(copy)
     if not copy.outdated_digest:
         copy.lines, copy.names = lines, copy.names | names_in(lines, congress_of(copy.holder))
@@ -272,9 +283,10 @@ def _follow_edition(copy: KeptCopy) -> None:
 
 @action(ACCEPT_OUTDATED)
 def accept_outdated(*, copy: KeptCopy, reason: str, by: Membership, seen: str = "") -> Logged[KeptCopy]:
-    """Leave a paper that was sent without a correction. `seen`: the digest of the text that the office compared.
+    """Record that the office sends no correction of an outdated paper. `seen` is the digest of the text it saw.
 
-    A print of `perhaps_unused` is kept as it was used in the hall. Raises NotOutdated, ChangedAgain, ReasonMissing.
+    For a print in `perhaps_unused`, this confirms that it was used at the meeting. Raises NotOutdated, ChangedAgain,
+    ReasonMissing.
     """
     if copy.is_sent:
         outdated = compare_copy(copy)
@@ -291,7 +303,7 @@ def accept_outdated(*, copy: KeptCopy, reason: str, by: Membership, seen: str = 
 
 @action(TAKE_BACK_ACCEPTANCE)
 def take_back_acceptance(*, copy: KeptCopy, by: Membership) -> Logged[KeptCopy]:
-    """The to-do comes back."""
+    """Undo `accept_outdated`, so that the to-do about the outdated paper comes back."""
     copy.accepted_digest, copy.accepted_because, copy.accepted_at, copy.accepted_by = "", "", None, None
     copy.save()
     return Logged(copy, {"kind": copy.kind})
@@ -299,9 +311,9 @@ def take_back_acceptance(*, copy: KeptCopy, by: Membership) -> Logged[KeptCopy]:
 
 @action(DISCARD_COPY)
 def discard_copy(*, copy: KeptCopy, by: Membership, replace: bool = False) -> Logged[None]:
-    """The paper was only looked at: its copy goes, and the one before it counts again.
+    """Delete the copy of a paper that was downloaded but not used. The previous copy applies again.
 
-    `replace`: of a print that the hall never saw, the present text is filed instead. Raises NotOutdated.
+    With `replace`, for a print that was not used at its meeting, the current text is filed instead. Raises NotOutdated.
     """
     plan, paper = cast("Plan", copy.plan), copy.paper  # only a plan has prints
     entry = entry_of(copy) if replace and perhaps_unused().filter(pk=copy.pk).exists() else None
@@ -317,6 +329,6 @@ def discard_copy(*, copy: KeptCopy, by: Membership, replace: bool = False) -> Lo
     if entry:
         draft = make_draft(plan.congress, entry)
         store_draft(plan, draft, free_name(plan, entry, draft.name), by)
-    if before and before.is_replaced:  # one that stood all along may be history by now
+    if before and before.is_replaced:  # the copy that was restored may be outdated by now
         compare_copies(others.filter(is_replaced=False))
     return Logged(None, {"kind": copy.kind} | ({"replace": True} if replace else {}), about=plan)

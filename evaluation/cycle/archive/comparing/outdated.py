@@ -1,4 +1,4 @@
-"""A paper that left the office is outdated when the same paper, made now, has another text; its own date aside."""
+"""Finds outdated copies. A copy is outdated if the same paper, made now, has different text apart from its date."""
 
 import hashlib
 from collections.abc import Iterable, Sequence
@@ -24,12 +24,12 @@ from evaluation.cycle.plan.states import PlanState
 
 COMPARE_JOB = "archive.compare_papers"
 OPEN = (PlanState.RUNNING, PlanState.SEALED)
-COMPARED_BY_A_PAGE = 20  # of more copies a page shows what the job has found
+COMPARED_BY_A_PAGE = 20  # with more copies than this, a page shows the background job's findings
 
 
 @dataclass(frozen=True, slots=True)
 class Outdated:
-    """`lines`: what the paper says now; empty if it can no longer be made."""
+    """An outdated copy. `lines` is the paper's current text, which is empty if the paper can no longer be made."""
 
     copy: KeptCopy
     lines: Sequence[str]
@@ -44,7 +44,7 @@ class Outdated:
 
     @property
     def is_accepted(self) -> bool:
-        """A reason answers the difference that was shown, and no later one."""
+        """Return whether the office accepted exactly this difference. An acceptance does not cover later changes."""
         return self.copy.accepted_digest == self.digest
 
 
@@ -53,9 +53,10 @@ def digest_of(lines: Iterable[str]) -> str:
 
 
 def watched(*, with_finished: bool = False) -> QuerySet[KeptCopy]:
-    """The copies that can be outdated. The others are history, or were printed before a final version.
+    """Return the copies that are still compared with the current facts.
 
-    A finished year is history too, but for what was outdated when it ended, and for prints about its rectification.
+    Replaced copies, prints for a meeting that has begun, and prints superseded by a final version are left out. So are
+    the copies of a finished plan, unless they were already outdated or are prints about rectification.
     """
     to_come = Meeting.objects.filter(code=OuterRef("meeting_code"), state__in=BEFORE)
     finals = FinalVersion.objects.filter(plan=OuterRef("plan"), key=OuterRef("key"), withdrawn_because="")
@@ -71,19 +72,23 @@ def watched(*, with_finished: bool = False) -> QuerySet[KeptCopy]:
 
 
 def outdated_prints(plan: Plan) -> QuerySet[KeptCopy]:
-    """With final versions, and without what is for a hall. The archive holds the present text beside each."""
+    """Return the plan's outdated prints and final versions, except papers for use at a meeting.
+
+    The archive files the current text beside each of them.
+    """
     printed = watched().filter(plan=plan, is_sent=False, is_form=False).exclude(kind__in=BEFORE_A_MEETING)
     return printed.exclude(outdated_digest="")
 
 
 def perhaps_unused() -> QuerySet[KeptCopy]:
-    """Prints that were already outdated when their meeting began. The office has yet to say if the hall saw them."""
+    """Return the prints that were outdated when their meeting began, until the office says whether they were used."""
     begun = Meeting.objects.filter(
         code=OuterRef("meeting_code"), state__in=(MeetingState.UNDER_WAY, MeetingState.CLOSED)
     )
     printed = KeptCopy.objects.filter(kind__in=BEFORE_A_MEETING, is_form=False, is_sent=False, is_replaced=False)
     doubted = printed.filter(Exists(begun), plan__state=PlanState.RUNNING, paper__final=None, outdated_digest__gt="")
-    # the script takes up the figures of the door and the vote, so there its own difference says nothing
+    # The chair's script takes in the figures of the sign-in and the vote. Once there are such figures, it is doubted
+    # only if the agenda or the ballot is outdated too.
     has_figures = begun.filter(Q(poll_code__gt="") | Q(attendees__presence=Presence.PRESENT))
     others = KeptCopy.objects.filter(
         plan=OuterRef("plan"),
@@ -97,7 +102,7 @@ def perhaps_unused() -> QuerySet[KeptCopy]:
 
 
 def entry_of(copy: KeptCopy) -> Entry | None:
-    """The same paper as it can be made now."""
+    """Return the catalogue's entry for the copy's paper, or None if the paper can no longer be made."""
     if not copy.meeting_code:
         return find_paper(congress_of(copy.holder), copy.plan, copy.key)
     meeting = Meeting.objects.select_related("plan__congress", "group").get(code=copy.meeting_code)
@@ -105,7 +110,7 @@ def entry_of(copy: KeptCopy) -> Entry | None:
 
 
 def present_lines(copy: KeptCopy) -> list[str]:
-    """Return what the paper says now. Unless it is a mere print, lines that differ only by names stay as they were."""
+    """Return the paper's current text. For a sent or signed copy, a line that differs only in a name is unchanged."""
     entry = entry_of(copy)
     is_unsent = not (copy.is_sent or (copy.paper and copy.paper.final_id))
     lines = lines_of(entry.facts(), is_unsent=is_unsent) if entry else []
@@ -115,7 +120,7 @@ def present_lines(copy: KeptCopy) -> list[str]:
 
 
 def compare_copy(copy: KeptCopy) -> Outdated | None:
-    """None while it is right. Another release's wording is no change of facts."""
+    """Return the difference if the copy is outdated, or None. A new release's wording does not outdate a copy."""
     if copy.edition != edition() and not copy.outdated_digest:
         return None
     lines = present_lines(copy)
@@ -123,7 +128,10 @@ def compare_copy(copy: KeptCopy) -> Outdated | None:
 
 
 def outdated_among(plan: Plan, *, afresh: bool = False, **about: object) -> list[KeptCopy]:
-    """For a page: what the job has found. While it is still to run, or `afresh`, a few copies are compared here."""
+    """Return the outdated copies for a page to show, as the background job found them.
+
+    If the job is pending or `afresh` is set, and the copies are few, they are compared here instead.
+    """
     doubted = perhaps_unused().filter(plan=plan, **about).select_related("plan__congress", "paper").defer("lines")
     return [*_outdated_now(plan, afresh=afresh, **about), *(doubted if plan.state == PlanState.RUNNING else ())]
 
@@ -145,6 +153,6 @@ def comparisons(plan: int) -> QuerySet[Job]:
 
 
 def to_print_again(meeting: Meeting) -> list[str]:
-    """The kinds of the meeting's papers that were handed over and are outdated."""
+    """Return the kinds of the meeting's papers that were downloaded and are now outdated."""
     copies = _outdated_now(holder_of(meeting.plan), afresh=True, meeting_code=meeting.code)
     return list(dict.fromkeys(copy.kind for copy in copies))

@@ -1,4 +1,4 @@
-"""The final steps that stand on record: derived from the rows, so no action has to report one."""
+"""Finds the steps that make papers final. They are derived from the stored rows, so no action has to report one."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -31,7 +31,7 @@ KeyedSteps = Iterator[tuple[str, FinalStep]]
 
 
 def final_steps(holder: Holder) -> FinalSteps:
-    """Return the steps of the papers whose copies this plan or congress holds."""
+    """Return the final step of each paper of this plan or congress that has one, by the paper's key."""
     return _of_plan(holder) if isinstance(holder, Plan) else _of_congress(holder)
 
 
@@ -40,7 +40,7 @@ def _of_congress(congress: Congress) -> FinalSteps:
 
 
 def _of_plan(plan: Plan) -> FinalSteps:
-    """A review also holds the papers of its further ratings."""
+    """Return the final steps of a plan's papers. For a review, they include those of its further ratings."""
     further = plan.copies.single_meetings().exclude(state=PlanState.CANCELLED) if plan.is_review else ()
     steps = dict(_bulletins(plan))
     for own_steps in FINAL_STEPS.values():
@@ -76,7 +76,7 @@ def _result_sheets(plan: Plan) -> KeyedSteps:
 
 
 def _count_of(meeting: Meeting) -> tuple[object, ...] | None:
-    """Return what identifies the certified or recorded count, with those of further halls; None without one."""
+    """Return a value that identifies the meeting's signed count, including further halls, or None if it has none."""
     if meeting.adds_to_id:
         tally = tally_of(meeting)
         return (meeting.poll_code, tally and tally.pk) if signed_count(meeting) else None
@@ -89,7 +89,7 @@ def _was_kept_before(corrections: list[datetime], copy: KeptCopy) -> bool:
 
 
 def _letters(plan: Plan) -> KeyedSteps:
-    """Yield the letters that were handed over, or whose delivery a review recorded."""
+    """Yield the final steps of the letters that were handed over, or whose delivery a review recorded."""
     went_out = Q(handovers__isnull=False) | Q(assessment__review_steps__step="letter")
     results = Result.objects.filter(went_out, assessment__plan=plan).distinct().select_related("assessment", "tally")
     for result in results.prefetch_related("handovers", "assessment__review_steps"):
@@ -101,7 +101,7 @@ def _letters(plan: Plan) -> KeyedSteps:
 
 
 def _letters_about(result: Result) -> KeyedSteps:
-    """Only a first letter gives the figures, so only it follows their correction."""
+    """Yield the final steps of one result's letters. Only the first letter has figures, so only it is corrected."""
     code, corrections = result.assessment.code, [entry.recorded_at for entry in corrections_for(result)]
     corrects = partial(_was_kept_before, corrections)
     for number, handover in enumerate(result.handovers.all(), 1):

@@ -1,4 +1,4 @@
-"""From a whole year to the papers about all of it: 测评结果通报 and 述职评议工作报告. Each sentence has its rows."""
+"""Collects the facts for a year's bulletin (测评结果通报) and its report upward (工作报告)."""
 
 from collections import Counter, defaultdict
 from dataclasses import replace
@@ -61,12 +61,12 @@ from evaluation.cycle.result.papers.raised import RaisedCounts, count_raised
 from evaluation.cycle.result.queries import awaits_first_letter, meeting_of, public_results, results_of
 from evaluation.cycle.result.raised.gathering import RaisedState
 
-QUOTED = 120  # characters of the answer to an objection; a longer one stands in its own letter only
+QUOTED = 120  # the longest answer to an objection that the report quotes, in characters
 RAISING = (Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)  # the stages in which problems are written down
 
 
 def published_results(plan: Plan, until: Publication | None = None) -> QuerySet[Result]:
-    """Return the results that are public. `until`: only those that had been made public by that publication."""
+    """Return the results that are public, or only those that were public at the time of the publication `until`."""
     results = Result.objects.filter(public_results(), assessment__plan=plan)
     if until is None:
         return results
@@ -76,7 +76,7 @@ def published_results(plan: Plan, until: Publication | None = None) -> QuerySet[
 
 
 def result_bulletin(plan: Plan, publication: Publication | None = None) -> ResultBulletin:
-    """Return the 测评结果通报 of a publication, with the results of earlier ones; by default that of the last."""
+    """Return the facts of a publication's bulletin, by default the latest. It includes earlier published results."""
     publication = publication or publications_of(plan).order_by("pk").last()
     results = published_results(plan, publication)
     last = results.order_by("notified_at", "pk").last()
@@ -93,14 +93,17 @@ def result_bulletin(plan: Plan, publication: Publication | None = None) -> Resul
 
 
 def _who_else_reported(plan: Plan, published: QuerySet[Result]) -> dict[str, Any]:
-    """A meeting is told as it was held, also with those whose results are not public."""
+    """Return the facts about the other deputies at the same meetings, whose results are not public."""
     there = {pk for meeting in meetings_with(published) for pk in results_of(meeting).values_list("pk", flat=True)}
     whole = year_results(plan, Result.objects.filter(Q(pk__in=there) | Q(pk__in=published)))
     return {"unnamed": len(whole["results"]) - published.count(), **{key: whole[key] for key in ("written", "silent")}}
 
 
 def _with_further_ratings(bulletin: ResultBulletin, plan: Plan, first: QuerySet[Result]) -> ResultBulletin:
-    """Those that are public, as the first rating is: to be rated again gives that one away."""
+    """Add the public further ratings to a review's bulletin.
+
+    One is added only if the first rating is public too, because being rated again reveals a poor first result.
+    """
     further = _further_results(plan).filter(public_results(), assessment__repeats__result__in=first)
     days = [published or day_of(told) for published, told in further.values_list("publication__day", "notified_at")]
     made_on = bulletin.made_on and max([bulletin.made_on, *filter(None, days)])
@@ -108,7 +111,7 @@ def _with_further_ratings(bulletin: ResultBulletin, plan: Plan, first: QuerySet[
 
 
 def presidium_report(plan: Plan) -> PresidiumReport:
-    """The year as it is reported upward, dated by the day on which it was."""
+    """Return the facts of the report upward. Once it has been sent, it is dated by the day of sending."""
     sent, results = UpwardReport.objects.filter(plan=plan).first(), Result.objects.filter(assessment__plan=plan)
     bundles = [archived.bundles.first() for archived in (plan, *joined_plans(plan))]
     parties = upward_parties(plan, sent.addressee if sent else addressee_of(plan))
@@ -125,7 +128,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     report = PresidiumReport(
         **year,
         **who_reported(plan, year["last_on"], {row.name for row in year["silent"]}, sent.reported_on if sent else None),
-        **_missing(plan, raised),
+        **_absence_facts(plan, raised),
         **_opinions(raised),
         **_rectification(plan, results, sent.reported_on if sent else None, raised),
         made_on=sent.reported_on if sent else None,
@@ -142,7 +145,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         told=len(told),
         letters=sum(map(bool, letters_delivered(plan).values())) if plan.is_review or awaits_first_letter(plan) else 0,
         told_on=told[0] if len(set(told)) == 1 else None,
-        **_of_the_votes(results),
+        **_vote_facts(results),
         publications=_publications(plan, sent.reported_on if sent else date.max),
         objections=_objections(results),
         talks=Talk.objects.filter(result__in=results, held=True).values("result").distinct().count(),
@@ -160,7 +163,9 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     report = replace(report, none_raised=False) if report.stated.problems else report
     report = report if report.results else replace(report, measures=())
     if is_within_the_office(parties.addressee, plan.congress):
-        return with_occasion(replace(report, poor=() if report.round.decides else _poor(plan, results)), results)
+        return with_occasion(
+            replace(report, poor=() if report.round.decides else _poor_results(plan, results)), results
+        )
     chosen = named_by_choice(plan, parties.addressee)
     joined = joined_meetings(plan, with_private=False, also=chosen)
     earlier = report.earlier and replace(report.earlier, measures=())
@@ -179,7 +184,7 @@ def _publications(plan: Plan, until: date) -> tuple[Published, ...]:
 
 
 def _outstanding(plan: Plan, sent_on: date | None) -> Choice | None:
-    """A report that went out before the choice was made does not tell of it."""
+    """Return the choice of outstanding deputies, or None if there is none or it came after the report was sent."""
     choice = OUTSTANDING_DEPUTIES.answer(plan)
     return choice if choice and choice.decided_on <= (sent_on or date.max) else None
 
@@ -189,7 +194,7 @@ def _chosen(plan: Plan) -> tuple[str, ...]:
     return tuple(name for meeting in held for name in chosen_projects(meeting))
 
 
-def _poor(plan: Plan, results: QuerySet[Result]) -> tuple[PoorResult, ...]:
+def _poor_results(plan: Plan, results: QuerySet[Result]) -> tuple[PoorResult, ...]:
     rules = rules_of(plan)
     rated = results.select_related("assessment__mandate__deputy").prefetch_related("grades")
     return tuple(
@@ -200,7 +205,7 @@ def _poor(plan: Plan, results: QuerySet[Result]) -> tuple[PoorResult, ...]:
 
 
 def _without_reasons(report: PresidiumReport) -> PresidiumReport:
-    """For a body outside the office: why somebody did not speak or left the list is often an illness."""
+    """Remove the reasons why deputies did not speak or left the list. They are often illnesses, and stay internal."""
     return replace(
         report,
         written=tuple(replace(row, reason="") for row in report.written),
@@ -212,13 +217,16 @@ def _without_reasons(report: PresidiumReport) -> PresidiumReport:
 
 
 def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> PresidiumReport:
-    """For a body outside the office: they are counted, and only those that the office has `chosen` have a name."""
+    """Remove private results from a report to an outside body.
+
+    They are only counted, unless the office has `chosen` to name them.
+    """
     results, named = Result.objects.filter(assessment__plan=plan), public_results() | chosen
     published = set(published_results(plan).values_list(subject_name("assessment__"), flat=True))
     public = year_results(plan, results.filter(named))
     names = {row.name for row in public["results"]}
     counted = GRADES_LEAVING.answer(plan, named)
-    # one grade for all would give away that of a deputy who is named for an open item
+    # If all private results have the same grade, the summary would reveal that of a deputy named for an open item.
     is_telling = len(counted.private) == 1 and bool(report.still_open)
     grades = Counter(row.grade for row in public["results"]) + counted.private
     summary = "" if is_telling else grades_in_words(plan, grades, report.round.words.counted)
@@ -242,8 +250,11 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
     )
 
 
-def _of_the_votes(results: QuerySet[Result]) -> dict[str, Any]:
-    """Every result of a vote carries its head count."""
+def _vote_facts(results: QuerySet[Result]) -> dict[str, Any]:
+    """Return the number of voters due, whether all results were announced at meetings, and the grading rule.
+
+    Every result of a vote repeats that vote's number of voters, so each vote is counted once.
+    """
     rows = list(results.values("poll_code", "tally", "due", "rule_text", "tally__announced_at_meeting"))
     due = {(row["poll_code"], row["tally"]): row["due"] for row in rows}
     return {
@@ -258,7 +269,7 @@ def _further_results(plan: Plan) -> QuerySet[Result]:
 
 
 def _rated_again(plan: Plan, further: QuerySet[Result]) -> str:
-    """These further ratings of a review, in their order."""
+    """Return a sentence for each of these further ratings of a review."""
     sentences, vote = [], word_for("vote", vocabulary_of(plan))
     for result in further.select_related("assessment__plan").prefetch_related("grades").order_by("pk"):
         meeting, name = meeting_of(result.assessment), result.assessment.subject.name
@@ -270,7 +281,10 @@ def _rated_again(plan: Plan, further: QuerySet[Result]) -> str:
 
 
 def _reporting_again(plan: Plan, results: QuerySet[Result], day: date | None) -> tuple[str, ...]:
-    """Name those with a poor result, unless they had left by the report's day, or the new roster lacks them."""
+    """Return the sentence that names the deputies who must report again after a poor result, if there are any.
+
+    It leaves out those who had left by the report's day, or who are not on the new term's roster.
+    """
     rules = rules_of(plan)
     if "report_again" not in rules.after_poor or not plan.is_about_deputies:
         return ()
@@ -289,14 +303,17 @@ def _was_sent_before(sent: UpwardReport, sealed: Bundle) -> bool:
     return sent.at < sealed.sealed_at or sent.reported_on < timezone.localdate(sealed.sealed_at)
 
 
-def _missing(plan: Plan, raised: RaisedCounts) -> dict[str, Any]:
-    """Who was on the list and is no longer, each under the reason why, and how many opinions are about them."""
+def _absence_facts(plan: Plan, raised: RaisedCounts) -> dict[str, Any]:
+    """Return the deputies who were deferred, withdrawn or replaced, and the number of opinions about absent ones."""
     gone = plan.assessments.exclude(participation=Participation.ACTIVE).order_by("order", "pk")
-    gone = gone.exclude(replaced_by__plan__part_of=plan)  # they have reported after all
+    gone = gone.exclude(replaced_by__plan__part_of=plan)  # they reported at a single meeting instead
     rows: dict[str, list[DeferredRow]] = defaultdict(list)
     opinions, about_absent = Counter(opinion.assessment_id for opinion in raised.collected), 0
     for about in gone.select_related("mandate__deputy", "replaced_by__mandate__deputy"):
-        name, reason = about.subject.name, _bare(about.participation_reason.removeprefix(AS_RECORDED))
+        name, reason = (
+            about.subject.name,
+            _strip_final_punctuation(about.participation_reason.removeprefix(AS_RECORDED)),
+        )
         successor = about.replaced_by.subject.name if about.replaced_by else ""
         replaced = about.participation == Participation.REPLACED
         row = (
@@ -346,17 +363,17 @@ def _objections(results: QuerySet[Result]) -> tuple[ObjectionRow, ...]:
 
 
 def _quoted(text: str) -> str:
-    return _bare(" ".join(text.split())) if len(text) <= QUOTED else ""
+    return _strip_final_punctuation(" ".join(text.split())) if len(text) <= QUOTED else ""
 
 
-def _bare(text: str) -> str:
-    """The paper puts its own mark behind it."""
+def _strip_final_punctuation(text: str) -> str:
+    """Strip the final punctuation, because the paper adds its own."""
     return text.strip().rstrip("。；;.？?！!")
 
 
 def _rectification(plan: Plan, results: QuerySet[Result], day: date | None, raised: RaisedCounts) -> dict[str, Any]:
     problems = problems_of_year(plan, day)
-    # of a stage on paper, a single meeting or one that was entered afterwards, no row tells what was raised
+    # What was raised is unknown for a stage done on paper, a single meeting, or a meeting entered afterwards.
     unknown = (
         plan.is_single_meeting
         or any(stage in plan.on_paper for stage in RAISING)

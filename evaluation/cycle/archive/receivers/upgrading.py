@@ -1,4 +1,4 @@
-"""After an upgrade, copies are compared in the new release's wording, and what is final is kept."""
+"""After an upgrade, moves the kept copies to the new release's wording, and keeps copies of papers that are final."""
 
 import logging
 from collections.abc import Sequence
@@ -51,7 +51,7 @@ logger = logging.getLogger(__name__)
 
 
 def after_upgrade(*, using: str, **_signal: Any) -> None:
-    """`post_migrate`, also without new migrations: a release may change nothing but words."""
+    """Handle `post_migrate`. It runs even without new migrations, because a release may change only wording."""
     if using != DEFAULT_DB_ALIAS or KeptCopy._meta.db_table not in connection.introspection.table_names():  # noqa: SLF001 - Django documents it
         return
     if not Congress.objects.exists() or lacks_migrations(using):
@@ -63,7 +63,7 @@ def after_upgrade(*, using: str, **_signal: Any) -> None:
 
 
 def follow_release() -> None:
-    # releases that recorded no handover did not know this rule either
+    # A plan without the rule `hands_over_letters` is from a release that did not record handovers.
     earlier = watched().filter(kind="feedback_letter", plan__state=PlanState.RUNNING).exclude(edition=edition())
     earlier = earlier.exclude(plan__parameters__has_key="hands_over_letters")
     for copy in earlier.filter(assessment__result__notified_at__isnull=False, assessment__result__handovers=None):
@@ -77,11 +77,11 @@ def follow_release() -> None:
     compared = Q(plan__state__in=OPEN) | Q(plan=None, paper__kind__in=kinds)
     letters = Letter.objects.filter(compared, withdrawn_because="", paper__isnull=False, paper__copies=None)
     for letter in letters.select_related("congress", "plan__congress", "paper"):
-        _adopt(letter.plan or letter.congress, letter.key, letter.paper)
+        _keep_earlier_paper(letter.plan or letter.congress, letter.key, letter.paper)
     reports = UpwardReport.objects.filter(plan__state__in=OPEN).exclude(plan__copies_kept__key="upward")
     for report in reports.select_related("plan__congress", "paper"):
         signed = Paper.objects.filter(plan=report.plan, final__key="upward", final__withdrawn_because="")
-        _adopt(report.plan, "upward", report.paper or signed.last())
+        _keep_earlier_paper(report.plan, "upward", report.paper or signed.last())
     signed_papers = finals.filter(plan__isnull=False).exclude(files__copies__isnull=False)
     for final in signed_papers.select_related("plan__congress"):
         with transaction.atomic():
@@ -93,14 +93,15 @@ def follow_release() -> None:
             seal_further_ratings(bundle, system_membership(bundle.plan.congress))
     for holder in (*Plan.objects.filter(state__in=OUT).select_related("congress"), *Congress.objects.all()):
         keep_final_papers(holder)
-    compare_copies(watched().exclude(edition=edition()))  # those that came from a bundle
+    compare_copies(watched().exclude(edition=edition()))  # the copies just taken from a bundle
 
 
 @transaction.atomic
 def _note_handover(copy: KeptCopy) -> None:
-    """A letter that the deputy got before handovers were recorded. What it left out is for a further letter.
+    """Record the handover of a letter that the deputy received before the product recorded handovers.
 
-    Only other figures, another name or another written evaluation still make it outdated.
+    What the letter left out goes into a further letter. It stays outdated only if its figures, the deputy's name or the
+    written evaluation have changed.
     """
     about, text = copy.assessment, plain("".join(copy.lines))
     if not (about and hasattr(about, "result") and (copy.is_sent or had_feedback(about))):
@@ -123,14 +124,14 @@ def _follow_final(final: FinalVersion) -> None:
     try:
         if entry and not _has_old_figures(final.plan, entry, final.draft_lines, final.uploaded_at):
             final.draft_lines = lines_of_facts(entry)
-    except NotALetter:  # a reminder of something that is no longer due
+    except NotALetter:  # a reminder for something that is no longer due
         pass
     final.edition = edition()
     final.save(update_fields=["draft_lines", "edition"])
 
 
 def _note_rows(letter: Letter) -> None:
-    """Note what a letter of an earlier release listed. A row that its text does not name was entered after it."""
+    """Record which rows a letter from an earlier release listed. Rows that its text lacks were entered later."""
     paper = cast("Paper", letter.paper)
     rows = FINAL_OFFICE_PAPERS[paper.kind].rows(letter.congress, letter.key)
     text = "" if paper.uploaded else plain("".join(lines_of_draft(content_of(paper))))
@@ -139,8 +140,8 @@ def _note_rows(letter: Letter) -> None:
 
 
 @transaction.atomic
-def _adopt(holder: Holder, key: str, paper: Paper | None) -> None:
-    """A paper that was sent before copies were kept."""
+def _keep_earlier_paper(holder: Holder, key: str, paper: Paper | None) -> None:
+    """Create the kept copy of a paper that was sent before the product kept copies."""
     plan = plan_of_holder(holder)
     entry = find_paper(congress_of(holder), plan, key)
     if not (entry and paper):
@@ -159,7 +160,10 @@ def _tally_corrected(plan: Plan, since: datetime) -> bool:
 
 
 def _has_old_figures(plan: Plan | None, entry: Entry, lines: Sequence[str], made_at: datetime) -> bool:
-    """Across two wordings only this is certain: a tally was corrected since, and the figures are others."""
+    """Return whether a tally was corrected after this text was made, and its figures differ from today's.
+
+    That is the only change that can be detected reliably between the wordings of two releases.
+    """
     if not (plan and entry.kind in CERTIFIED and _tally_corrected(plan, made_at)):
         return False
     return bool(check(lines, lines_of_facts(entry), names=(), certified=True).figures)

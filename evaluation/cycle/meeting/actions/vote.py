@@ -1,4 +1,4 @@
-"""The meeting's vote: prepared here, then led by the people who are enrolled in the hall."""
+"""Actions that prepare a meeting's poll and enrol its officers. The officers then run the poll in `voting`."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -41,9 +41,10 @@ VOTE_STEPS = (
 
 @dataclass(frozen=True, slots=True)
 class AgreedOfficer:
-    """Somebody whom the hall agreed to. `no_relative`: the person said so (选举法 art. 43 by analogy).
+    """A scrutineer or teller whom the meeting approved.
 
-    Without `pin` the person chooses one on first acting. `typed_name`: of somebody whom the list does not name.
+    `no_relative` is the person's declaration that no close relative is being rated (by analogy with 选举法 art. 43).
+    Without a `pin`, the person chooses one at the first action. `typed_name` names somebody who is not an attendee.
     """
 
     attendee: Attendee | None
@@ -59,11 +60,10 @@ class AgreedOfficer:
 
 @action(CALL_VOTE)
 def call_vote(*, meeting: Meeting, by: Membership) -> Logged[Poll]:
-    """Prepare the vote: a question for every deputy on the agenda, the list of people, the plan's rules.
+    """Create the meeting's poll from the deputies on the agenda, the attendees and the plan's rules.
 
-    After a void round it begins a new one, and the steps of the vote are open again.
-    Raises VoteCalled while there is one, NamesakesOpen, OtherConstituency, NobodyRated,
-    and what the vote itself refuses (voting.errors).
+    If the last poll is void, this starts a new round and reopens the voting steps of the run sheet. Raises VoteCalled
+    if a valid poll exists, NamesakesOpen, OtherConstituency, NobodyRated, and the refusals in `voting.errors`.
     """
     if refusal := namesakes_open(meeting) or other_constituency(meeting):
         raise refusal
@@ -87,9 +87,9 @@ def call_vote(*, meeting: Meeting, by: Membership) -> Logged[Poll]:
 def agree_scrutineers(
     *, meeting: Meeting, people: Sequence[AgreedOfficer], by: Membership
 ) -> Logged[list[EnrolledOfficer]]:
-    """Enrol the scrutineers and tellers whom the hall agreed to, each with a PIN of one's own for this meeting.
+    """Enrol the scrutineers and tellers whom the meeting approved. Each has a personal PIN for this meeting.
 
-    Raises ScrutineersUnfit for somebody who is evaluated, a close relative, or not here; VoteNotCalled.
+    Raises VoteNotCalled, and ScrutineersUnfit for somebody who is being rated, is a close relative, or is absent.
     """
     poll = poll_of(meeting)
     if poll is None:
@@ -112,9 +112,9 @@ def agree_scrutineers(
 
 
 def renew_vote(meeting: Meeting, *, by: Membership, voters_change: bool) -> None:
-    """After a change of the meeting's list: the vote gets the new one as long as nothing is printed.
+    """Update the poll after the meeting's list has changed, as long as no slips have been printed.
 
-    Raises SlipsPrinted when who votes would change after that, but for taking back `admit_voter`.
+    After printing, a change to who votes raises SlipsPrinted, unless it only undoes `admit_voter`.
     """
     poll = poll_of(meeting)
     if poll is not None and poll.state == State.PREPARED:
@@ -139,7 +139,7 @@ def _revise_poll(meeting: Meeting, poll: Poll, by: Membership) -> None:
 
 
 def _poll_facts(meeting: Meeting) -> dict[str, Any]:
-    """What the vote is told of a meeting."""
+    """Return the arguments for `prepare_poll` and `revise_poll` that describe the meeting."""
     people, rules = list(meeting.attendees.all()), rules_of(meeting)
     rated = list(rated_on(meeting))
     voters = [person for person in people if person.votes and person.reports and rules.own_line != "filled"]
@@ -166,7 +166,7 @@ def _poll_facts(meeting: Meeting) -> dict[str, Any]:
 
 
 def vote_rules(rules: Rules) -> VoteRules:
-    """The plan's rules as the vote understands them."""
+    """Convert the plan's rules into the `VoteRules` that `voting` uses."""
     return VoteRules(
         grades=rules.marks,
         ballot=rules.ballot,

@@ -266,10 +266,10 @@ class Attendee(models.Model):
     @property
     def marks(self) -> tuple[str, ...]:
         """Return the person's name, then what can tell them from a namesake: post, month of birth and capacity."""
-        line = self.member or self.voter or self.deputy or self.assessment
+        person = self.member or self.voter or self.deputy or self.assessment
         born = getattr(self.voter or self.deputy, "birth_month", "")
         with in_chinese():
-            return line.name if line else self.name, self.title[:LONGEST_MARK], born, self.capacity
+            return person.name if person else self.name, self.title[:LONGEST_MARK], born, self.capacity
 
     @property
     def plain_name(self) -> str:
@@ -308,7 +308,7 @@ class Attendee(models.Model):
     @property
     def capacity(self) -> str:
         """Return all the capacities in which the person attends, as text: voter, deputy or staff, or else guest."""
-        found = [
+        capacities = [
             capacity
             for capacity, holds in (
                 (self.meeting.voters_called, self.votes),
@@ -317,7 +317,7 @@ class Attendee(models.Model):
             )
             if holds
         ]
-        return _(", ").join(map(str, found)) or str(Capacity.GUEST.label)
+        return _(", ").join(map(str, capacities)) or str(Capacity.GUEST.label)
 
 
 def line_of(assessment: Assessment, people: Iterable[Attendee]) -> Attendee | None:

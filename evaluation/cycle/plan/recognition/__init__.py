@@ -140,11 +140,11 @@ def recognise(text: str, year: int) -> Recognised:
     scheme = SchemeText(text)
     listed = tuple(items.content_items(scheme))
     lines = frozenset(sentence.line for each in listed for sentence in each.sentences)
-    found, own = _findings(scheme, lines)
+    by_parameter, own = _findings(scheme, lines)
     return Recognised(
         text=scheme,
         year=scheme.year,
-        rules={key: Fact(tuple(findings)) for key, findings in found.items() if findings},
+        rules={key: Fact(tuple(findings)) for key, findings in by_parameter.items() if findings},
         items=Fact(listed) if listed else None,
         schedule=review_schedule(scheme, year) if reviewed(scheme) else schedule(SchemeText(text, lines), year),
         own=own,
@@ -158,11 +158,11 @@ def _findings(scheme: SchemeText, listed: frozenset[int]) -> tuple[dict[str, lis
     """
     ballot, marking = own_ballot(scheme)
     grades = tuple(ballot["scale"].value) if "scale" in ballot else ()
-    found, own = own_sentences(SchemeText(scheme.text, withheld=frozenset(marking), grades=grades))
-    found |= {key: [finding] for key, finding in ballot.items()}
+    by_parameter, own = own_sentences(SchemeText(scheme.text, withheld=frozenset(marking), grades=grades))
+    by_parameter |= {key: [finding] for key, finding in ballot.items()}
     own |= marking
-    if any(group["weight"] != "0" for finding in found.get("voter_groups", ()) for group in finding.value):
-        found.pop("voters_name", None)  # that finding is only the names of the groups
+    if any(group["weight"] != "0" for finding in by_parameter.get("voter_groups", ()) for group in finding.value):
+        by_parameter.pop("voters_name", None)  # that finding is only the names of the groups
     rest = SchemeText(scheme.text, withheld=scheme.headings | own, grades=grades)
     offered = {
         "stages": SchemeText(scheme.text, listed, rest.withheld),  # a report's content items are not stages
@@ -172,10 +172,12 @@ def _findings(scheme: SchemeText, listed: frozenset[int]) -> tuple[dict[str, lis
         "sequence": SchemeText(scheme.text, withheld=frozenset(own)),
     }
     for key, recogniser in RECOGNISERS.items():
-        if key not in found.keys() & _BY_WEAK_SIGNS:
-            found.setdefault(key, []).extend(recogniser(offered.get(key, rest)))
-    taken = {finding.sentences for finding in found["poor_votes"] if finding.value}
-    found["warnings"] = [finding for finding in found["warnings"] if finding.value or finding.sentences not in taken]
-    if len(found["stages"]) > 1:
-        found["stages"] = [afterwards.all_stages(found["stages"])]
-    return found, frozenset(own)
+        if key not in by_parameter.keys() & _BY_WEAK_SIGNS:
+            by_parameter.setdefault(key, []).extend(recogniser(offered.get(key, rest)))
+    taken = {finding.sentences for finding in by_parameter["poor_votes"] if finding.value}
+    by_parameter["warnings"] = [
+        finding for finding in by_parameter["warnings"] if finding.value or finding.sentences not in taken
+    ]
+    if len(by_parameter["stages"]) > 1:
+        by_parameter["stages"] = [afterwards.all_stages(by_parameter["stages"])]
+    return by_parameter, frozenset(own)

@@ -1,4 +1,4 @@
-"""A file of totals or of score sheets, read for the tally page and for `count_votes` alike."""
+"""Reads a file of totals or of scored ballots, for both the tally page and the `count_votes` command."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -14,7 +14,7 @@ from evaluation.cycle.result.sheets.totals_file import TotalsList, read_totals, 
 
 @dataclass(frozen=True, slots=True)
 class CountFile:
-    """It has `scores` or `totals`. With an error among the findings, neither may be counted."""
+    """A parsed file, with either `scores` or `totals`. Neither may be counted if `findings` has an error."""
 
     findings: Findings
     scores: ScoreSheets | None = None
@@ -24,7 +24,10 @@ class CountFile:
 def read_count_file(
     sheets: Sequence[Sheet], expected: Expected, answers: Mapping[str, str], *, fewest_grades: int = 2
 ) -> CountFile:
-    """`answers` are those of the preview, or of `--answer`. A ballot says which kind the file must be."""
+    """Parse the worksheets as totals or as scored ballots. If `expected` describes a ballot, that decides which.
+
+    `answers` holds the user's answers from the preview, or from `--answer`.
+    """
     findings = Findings()
     findings.answers, findings.awaited = dict(answers), set(map(squeezed, expected.subjects))
     pass_over_other_sheets(sheets, expected, findings)

@@ -1,4 +1,4 @@
-"""Recording a meeting whose vote was counted by hand, and correcting what was recorded."""
+"""Actions that record and correct a vote that was counted by hand."""
 
 from dataclasses import replace
 from datetime import date
@@ -75,10 +75,13 @@ _MISTYPED = "录入有误"
 
 @atomic_action
 def record_held_meeting(*, plan: Plan, sheet: SignedSheet, by: Membership) -> RecordedTally:
-    """Enter a meeting of which the product knew nothing. Raises what `create_meeting` and `record_tally` raise."""
-    heard = _heard(sheet)
+    """Create a meeting that was already held, and record its tally.
+
+    Raises the refusals of `create_meeting` and `record_tally`.
+    """
+    heard = _reporting_subjects(sheet)
     group = group_holding(plan, heard)
-    if sheet.title == proposed_title(plan):  # left as it was proposed: each group holds its own meeting
+    if sheet.title == proposed_title(plan):  # the default title was kept, so add the group or constituency to it
         sheet = replace(sheet, title=title_for(plan, group, heard))
     meeting = create_meeting(
         plan=plan, title=sheet.title, place=sheet.place, starts_at=sheet.starts_at, group=group, by=by
@@ -88,24 +91,25 @@ def record_held_meeting(*, plan: Plan, sheet: SignedSheet, by: Membership) -> Re
 
 @action(RECORD_TALLY)
 def record_tally(*, meeting: Meeting, sheet: SignedSheet, by: Membership, fault: str = "") -> Logged[RecordedTally]:
-    """End the meeting with the totals of its signed sheet, and make the results. A vote that was prepared is dropped.
+    """Close the meeting with the totals of its signed tally sheet, and make the results. A prepared poll is dropped.
 
-    `fault`: what was wrong with an entry that was withdrawn, as for `correct_tally`.
+    If an earlier entry was withdrawn, `fault` says what was wrong with it, as in `correct_tally`.
+
     Raises VoteWasOpened, AlreadyRecorded, SheetRefused, NotYourself, RatedElsewhere, CannotLeaveOut, AlreadyNotified.
     """
     check_recordable(meeting)
-    _check(meeting, sheet, by)
+    _check_sheet(meeting, sheet, by)
     about_to_begin.send(Meeting, meeting=meeting)
     poll = poll_of(meeting)
     if poll is not None and poll.state != State.VOID:
         take_back_vote(meeting, poll, reason=HAND_COUNT, by=by)
-    former = meeting.tallies.last()  # it was withdrawn
+    former = meeting.tallies.last()  # if there is one, it was withdrawn
     again = {"corrects": former, "reason": former.withdrawn_because, "fault": fault_of(fault, former)} if former else {}
-    tally = _enter(
+    tally = _store_tally(
         meeting, sheet, by, voided_poll=_last_opened(poll) or (former.voided_poll if former else ""), **again
     )
     _mark_guests(meeting, sheet)
-    # those of a vote that was certified and then voided
+    # Delete the remarks left by a poll that was certified and then voided.
     VoterRemark.objects.filter(assessment__in=meeting.deputies.values("assessment")).delete()
     return Logged(
         tally, {"deputies": len(sheet.deputies), "day": str(sheet.held_on), "poll": poll.code if poll else ""}
@@ -116,11 +120,13 @@ def record_tally(*, meeting: Meeting, sheet: SignedSheet, by: Membership, fault:
 def correct_tally(
     *, meeting: Meeting, corrects: int, sheet: SignedSheet, reason: str, by: Membership, fault: str = ""
 ) -> Logged[RecordedTally]:
-    """Enter the sheet anew; `corrects` is the key of the entry that was shown, which stays on record.
+    """Record a corrected tally sheet. `corrects` is the primary key of the entry that the user saw, which is kept.
 
-    `fault`: one of `Fault`. Papers keep silent about a slip of the typing, which needs no reason of its own.
-    Scans, and what is no part of the count (`beside_the_count`), are no correction and need no reason.
-    Raises ChangedMeanwhile, NothingCorrected, ReasonMissing, and as `record_tally`.
+    `fault` is one of `Fault`. A typing mistake needs no reason, and papers mention it only if wrong figures were given
+    out. Adding scans or changing details outside the count (`beside_the_count`) is not a correction, and needs no
+    reason either.
+
+    Raises ChangedMeanwhile, NothingCorrected, ReasonMissing, and the refusals of `record_tally`.
     """
     former = tally_of(meeting)
     if former is None or former.pk != corrects:
@@ -133,12 +139,12 @@ def correct_tally(
         if not (sheet.scans or beside or have_guests_changed):
             raise NothingCorrected
         change_meeting(meeting=meeting, by=by, **beside)
-        _attach(meeting, sheet, by)
+        _attach_scans(meeting, sheet, by)
         return Logged(former, facts=None)
     reason = clean_text(reason, 200) or (_MISTYPED if fault in {Fault.TYPING, Fault.GIVEN_OUT} else "")
     if not reason:
         raise ReasonMissing
-    _check(meeting, sheet, by)
+    _check_sheet(meeting, sheet, by)
     decide_with_correction(meeting, sheet, by)
     changed = changed_subjects(before, sheet)
     fault = fault_of(fault, former, changed)
@@ -146,12 +152,14 @@ def correct_tally(
         "corrects": former.pk,
         "fault": str(fault),
         "reason": reason,
-        # whoever reads the log may read no private result: there `corrects` leads to the old figures
+        # Readers of the log may not see private results. For those, only `corrects` leads to the old figures.
         "before": figures_before(former, changed) if rules_of(meeting.plan).announce == IN_PUBLIC else "",
         "day_before": str(timezone.localdate(meeting.starts_at)),
         "day": str(sheet.held_on),
     }
-    tally = _enter(meeting, sheet, by, corrects=former, reason=reason, fault=fault, voided_poll=former.voided_poll)
+    tally = _store_tally(
+        meeting, sheet, by, corrects=former, reason=reason, fault=fault, voided_poll=former.voided_poll
+    )
     return Logged(tally, facts)
 
 
@@ -166,7 +174,7 @@ def _mark_guests(meeting: Meeting, sheet: SignedSheet) -> bool:
 
 
 def check_recordable(meeting: Meeting) -> None:
-    """Raises AlreadyRecorded, VoteWasOpened."""
+    """Check that the meeting has no tally yet and no opened poll. Raises AlreadyRecorded, VoteWasOpened."""
     if tally_of(meeting) is not None:
         raise AlreadyRecorded
     if not gives_way(poll_of(meeting)):
@@ -174,9 +182,10 @@ def check_recordable(meeting: Meeting) -> None:
 
 
 def may_be_rated(meeting: Meeting, day: date = date.min) -> QuerySet[Assessment]:
-    """Who can have a row on this meeting's sheet: whoever could be on its agenda, and whoever has one already.
+    """Return the assessments that may have a row on the meeting's tally sheet.
 
-    `day`: of the meeting; until it is known, no mandate counts as ended.
+    These are all who could be on its agenda, and all who already have a row. `day` is the day of the meeting; without
+    it, no mandate counts as ended.
     """
     recorded = RecordedRow.objects.filter(
         tally__meeting=meeting.pk, tally__correction=None, tally__withdrawn_because=""
@@ -187,7 +196,7 @@ def may_be_rated(meeting: Meeting, day: date = date.min) -> QuerySet[Assessment]
 
 
 def _left_afterwards(meeting: Meeting, day: date) -> QuerySet[Assessment]:
-    """The end of a mandate may have been entered before the sheet of an earlier meeting."""
+    """Return the deputies who left after the meeting. Their leaving may have been entered before its tally sheet."""
     if day == date.min:
         planned = schedule_of(meeting.plan).get(Stage.MEETING, (day,))[0]
         day = timezone.localdate(meeting.starts_at) if meeting.pk else planned
@@ -199,7 +208,7 @@ def _left_afterwards(meeting: Meeting, day: date) -> QuerySet[Assessment]:
 
 
 def sheet_of(tally: RecordedTally) -> SignedSheet:
-    """The entry that counts, as it would be typed."""
+    """Rebuild the `SignedSheet` from the meeting's current recorded tally."""
     meeting, rows = tally.meeting, rows_of(tally)
     begins = timezone.localtime(meeting.starts_at)
     return SignedSheet(
@@ -224,13 +233,13 @@ def sheet_of(tally: RecordedTally) -> SignedSheet:
 
 
 def _last_opened(poll: Poll | None) -> str:
-    """The code of the last round in which people could vote; "" if there was none."""
+    """Return the code of the last round that was opened for voting, or "" if there was none."""
     while poll is not None and not poll.events.filter(action="open_poll").exists():
         poll = poll.previous
     return poll.code if poll else ""
 
 
-def _enter(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: object) -> RecordedTally:
+def _store_tally(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: object) -> RecordedTally:
     texts, former_day = ("title", "place", *DETAIL_NAMES), timezone.localdate(meeting.starts_at)
     hand_on_particulars(meeting, {name: getattr(sheet, name) for name in (*texts, "starts_at")})
     for name in texts:
@@ -238,7 +247,8 @@ def _enter(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: object
     meeting.starts_at, meeting.state, meeting.poll_code = sheet.starts_at, MeetingState.CLOSED, ""
     meeting.electorate = sheet.electorate or meeting.electorate
     meeting.save(update_fields=[*texts, "starts_at", "state", "poll_code", "electorate"])
-    meeting.changes.filter(settled_at=None).update(settled_at=timezone.now())  # nothing is to be printed again
+    # the meeting is over, so nothing needs reprinting
+    meeting.changes.filter(settled_at=None).update(settled_at=timezone.now())
     _set_agenda(meeting, sheet, by)
     if former_day != sheet.held_on:
         held_on_another_day.send(Meeting, meeting=meeting, former=former_day)
@@ -260,17 +270,17 @@ def _enter(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: object
         for order, (deputy, columns) in enumerate(rows, start=1)
     )
     make_results(meeting=meeting, by=by)
-    _attach(meeting, sheet, by)
+    _attach_scans(meeting, sheet, by)
     return tally
 
 
-def _heard(sheet: SignedSheet) -> list[Assessment]:
-    """Everybody who reported at the meeting, with a vote or without."""
+def _reporting_subjects(sheet: SignedSheet) -> list[Assessment]:
+    """Return everybody who reported at the meeting, whether or not they were rated."""
     return [*(deputy.assessment for deputy in sheet.deputies), *sheet.unrated]
 
 
-def _check(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
-    rated = _heard(sheet)
+def _check_sheet(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
+    rated = _reporting_subjects(sheet)
     if Assessment.objects.filter(oneself(by), pk__in=[assessment.pk for assessment in rated]).exists():
         raise NotYourself
     fitting = set(may_be_rated(meeting, sheet.held_on).values_list("pk", flat=True))
@@ -286,7 +296,7 @@ def _check(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
 
 
 def _set_agenda(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
-    """The agenda becomes that of the sheet. Those who stay keep their places, by which the run sheet knows them."""
+    """Make the agenda match the tally sheet. Existing items keep their `order`, by which the run sheet knows them."""
     deputies = [*sheet.deputies, *(RatedDeputy(assessment, Delivery.WRITTEN) for assessment in sheet.unrated)]
     for agenda_item in meeting.deputies.exclude(assessment__in=[deputy.assessment for deputy in deputies]):
         _leave_out(agenda_item)
@@ -308,7 +318,10 @@ def _set_agenda(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
 
 
 def _defer(assessment: Assessment, meeting: Meeting, by: Membership) -> None:
-    """The list of a sealed plan changes only through the correction of its tally."""
+    """Defer a deputy who is not on the tally sheet.
+
+    A sealed plan refuses the action, so its row is updated directly.
+    """
     if meeting.plan.state == PlanState.RUNNING:
         defer_assessment(assessment=assessment, reason=AS_RECORDED, by=by)
     else:
@@ -324,7 +337,7 @@ def _set_delivery(deputy: RatedDeputy, meeting: Meeting, by: Membership) -> None
 
 
 def _reinstate(meeting: Meeting, on_sheet: list[Assessment]) -> None:
-    """Whoever was left out, or was rated before their mandate ended, took part after all. Raises ReportsTwice."""
+    """Reactivate the deputies on the tally sheet who had been left out or withdrawn. Raises ReportsTwice."""
     withdrawn = meeting.plan.assessments.filter(
         Q(participation=Participation.WITHDRAWN) | Q(pk__in=left_out_of(meeting).values("pk")),
         pk__in=[about.pk for about in on_sheet],
@@ -335,7 +348,7 @@ def _reinstate(meeting: Meeting, on_sheet: list[Assessment]) -> None:
 
 
 def _leave_out(agenda_item: AgendaItem) -> None:
-    """What is on record of the deputy's turn stays in the minutes."""
+    """Take a deputy off the agenda. The row is kept if the minutes have remarks or steps that may refer to it."""
     if agenda_item.remarks.exists() or agenda_item.meeting.steps_done.exists():
         agenda_item.left_at = timezone.now()
         agenda_item.save(update_fields=["left_at"])
@@ -354,13 +367,13 @@ def _withdraw(result: Result, by: Membership) -> None:
         notify_deputy(assessment, f"result.withdrawn:{result.tally_id}", WITHDRAWN)
 
 
-def _attach(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
-    """Last of all: a refusal leaves no file behind."""
+def _attach_scans(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
+    """Store the scans of the tally sheet. Call this last, so that a refusal leaves no file behind."""
     if sheet.scans:
         file_signed_tally(meeting=meeting, by=recording(by, on=sheet.held_on, scans=sheet.scans))
 
 
 @action(FILE_SIGNED_TALLY)
 def file_signed_tally(*, meeting: Meeting, by: Membership) -> Logged[Meeting]:
-    """Keep the scans that `by` carries as a recorder."""
+    """Log the filing of a tally sheet's scans. They are stored with the recording that `by` carries."""
     return Logged(meeting)

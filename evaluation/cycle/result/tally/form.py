@@ -1,4 +1,4 @@
-"""The form of a signed tally sheet: the meeting, its totals, a row for each deputy, and who signed."""
+"""The form for entering a signed tally sheet: the meeting, its totals, a row for each deputy, and who signed."""
 
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -45,18 +45,21 @@ def _ballots(label: Any) -> LongTextField:
 
 
 def names_in(text: str) -> tuple[str, ...]:
-    """Blanks divide Chinese names too, except the one that widens a name of two characters."""
+    """Split a text into names at punctuation, and at spaces between Chinese names.
+
+    A space inside a two-character name, as in 王 芳, is only padding and is removed.
+    """
     text = re.sub(r"(?<!\w)([一-鿿])\s+([一-鿿])(?!\w)", r"\1\2", text)
     return tuple(filter(None, map(str.strip, re.split(r"[、，,；;/]|(?<=[一-鿿])\s+(?=[一-鿿])", text))))
 
 
 @dataclass(frozen=True, slots=True)
 class FormRow:
-    """The fields of one deputy, or of one criterion; `delivery` and `voter` stand in the first of those rows."""
+    """One row of the form, for a deputy or one criterion. Only a deputy's first row has `delivery` and `voter`."""
 
     assessment: Assessment
     delivery: forms.BoundField | None
-    cells: list[tuple[str, forms.BoundField]]  # with the heading of the column
+    cells: list[tuple[str, forms.BoundField]]  # each field with its column's heading
     voter: forms.BoundField | None
     key: str
     criterion: str
@@ -72,7 +75,7 @@ class TallyUploadForm(forms.Form):
 
 
 class TallyForm(DetailFields):
-    """A row left empty is of somebody who was not rated here, unless that deputy is `expected` on the sheet."""
+    """The form for a tally sheet. An empty row means “not rated here”, but is an error for an `expected` deputy."""
 
     title = forms.CharField(label=_("Meeting name"), max_length=120)
     held_on = DayField(label=_("Day of the meeting"))
@@ -104,10 +107,11 @@ class TallyForm(DetailFields):
         read: Mapping[str, Any] | None = None,
         **kwargs: Any,
     ) -> None:
-        """`voters`: by deputy, CAME or AWAY for those who are known to vote as well.
+        """Build the fields for these deputies.
 
-        `before`: the sheet that is being corrected. What was unlikely in it is not questioned again.
-        `read`: the figures of a spreadsheet whose preview was confirmed.
+        `voters` maps the assessments of deputies who also vote to CAME or AWAY. `before` is the tally sheet that is
+        being corrected; doubts that it already raised are not raised again. `read` holds the figures from an uploaded
+        spreadsheet.
         """
         super().__init__(*args, **kwargs)
         self.read = read or {}
@@ -115,7 +119,7 @@ class TallyForm(DetailFields):
         self.rules = rules = rules_at(meeting) if meeting else rules_of(plan)
         self.before, self.keys, self.cells = before, mark_keys(rules.scale, rules.ballot), Cells(rules)
         self.is_part = bool(meeting and meeting.voter_group)
-        # what `clean` has read, even of a sheet that is not finished: all fields, the rows, the sums of typed ballots
+        # `clean` fills these even if the form is incomplete: all fields, the rows, and the sums of typed ballots.
         self.figures: dict[str, Any] = {}
         self.rated: dict[Assessment, list[Counted]] = {}
         self.summed: dict[str, Any] = {}
@@ -141,13 +145,13 @@ class TallyForm(DetailFields):
                 help_text=_("Documents mention a correction unless it was only the typing and nobody was misled."),
                 choices=Fault.choices,
                 widget=forms.RadioSelect,
-                required=False,  # scans alone need no answer
+                required=False,  # not needed if only scans are added
             )
         for assessment in deputies:
             self._add_row(assessment, (voters or {}).get(assessment.pk, NO_VOTER))
 
     def _ask_about_guests(self, meeting: Meeting) -> None:
-        """Nobody was checked in here, so the papers take the guests on the list to have come."""
+        """Add a field for the guests who did not come. Without a sign-in, papers assume that the others attended."""
         if guests := list(guests_of(meeting).exclude(presence=Presence.LEAVE)):
             self.fields["guests_away"] = forms.TypedMultipleChoiceField(
                 label=_("Guests who did not come"),
@@ -161,7 +165,8 @@ class TallyForm(DetailFields):
 
     def _ask_notified(self) -> None:
         field: Any = self.fields["notified"]
-        self.asks_notified = not (self.is_part or self._were_told_singly())  # a part's votes are not told by themselves
+        # one group's votes are not announced separately from the whole
+        self.asks_notified = not (self.is_part or self._were_told_singly())
         if not self.asks_notified:
             field.choices, field.initial, field.widget = [(NOT_YET, "")], NOT_YET, forms.HiddenInput()
             field.disabled = self.fields["notified_on"].disabled = True
@@ -174,12 +179,12 @@ class TallyForm(DetailFields):
                 "Results were to stay private. Even if they were announced, no one else can read them here."
             )
         choices[LATER] = pgettext_lazy("when deputies were told", "Later")
-        if self.initial.get("notified", NOT_YET) == NOT_YET:  # what somebody was told cannot be taken back
+        if self.initial.get("notified", NOT_YET) == NOT_YET:  # a telling cannot be undone here
             choices[NOT_YET] = pgettext_lazy("when deputies were told", "Not yet")
         field.choices, field.initial = list(choices.items()), AT_MEETING if public else NOT_YET
 
     def _were_told_singly(self) -> bool:
-        """Each result then has its own day, and the sheet has none."""
+        """Return whether each deputy was told separately, so that the tally sheet has no common day of telling."""
         if not (self.before and self.meeting) or self.before.notified_on or self.meeting.adds_to_id:
             return False
         return not results_of(self.meeting).filter(notified_at=None).exists()
@@ -216,18 +221,18 @@ class TallyForm(DetailFields):
 
     @property
     def is_meeting_known(self) -> bool:
-        """Whether its details are filled in and right, so that the page can fold them away."""
+        """Return whether the meeting's details are filled in and valid, so that the page can collapse them."""
         details = [self[name] for name in ("title", "held_on", "place", "held_at")] + self.details
-        # a proposal has to be seen, and so has another day than today: the meeting may have been put off
+        # The clerk must see proposed details, and any date other than today: the meeting may have been postponed.
         is_stated = localdate(self.meeting.starts_at) == localdate() if self.meeting else self.is_bound
         return is_stated and all(field.value() for field in details[:3]) and not any(field.errors for field in details)
 
     def clean(self) -> dict[str, Any]:
-        """Returns the action's argument `sheet`. What does not add up is said in its own cell."""
+        """Return the arguments for the action: `sheet`, and perhaps `fault`. Each error is attached to its cell."""
         data = self.cleaned_data
         if any(data.get(name) for name in BALLOTS):
             self._sum_ballots()
-        if any(name in self.errors for name in BALLOTS):  # empty rows are no second mistake
+        if any(name in self.errors for name in BALLOTS):  # do not also report the empty rows
             return data
         self.figures = dict(data)
         data |= self.cells.abstentions([about.code for about in self.deputies], data)
@@ -253,7 +258,7 @@ class TallyForm(DetailFields):
         return {"sheet": sheet} | ({"fault": data["fault"]} if "fault" in data else {})
 
     def _sum_ballots(self) -> None:
-        """The sums of typed ballots fill the cells that are empty, and must agree with the others."""
+        """Add up the typed ballots. The sums fill the empty cells, and must agree with the cells that are filled."""
         data, name = self.cleaned_data, "ballots"
         rated = [about for about in self.deputies if self._is_named(about) and not self._is_unrated(about)]
         lines = len(rated) * len(self.cells.line_names)
@@ -270,13 +275,13 @@ class TallyForm(DetailFields):
         self.summed = {"returned": sums.returned, "invalid": sums.invalid, **cells}
         for cell, count in self.summed.items():
             if data.get(cell) not in {None, count}:
-                words = _("The typed ballots give %s here. Check the ballots and the sheet with the scrutineers.")
-                self.add_error(cell, words % str(self.fields[cell].prepare_value(count)))
+                message = _("The typed ballots give %s here. Check the ballots and the sheet with the scrutineers.")
+                self.add_error(cell, message % str(self.fields[cell].prepare_value(count)))
             elif cell not in self.errors:
                 data[cell] = count
 
     def _times_typed(self, totals: SheetTotals) -> int:
-        """A correction that leaves the votes alone keeps what was said of them."""
+        """Return how often each ballot was typed. A correction without a recount keeps the earlier value."""
         if self.summed:
             return sum(bool(self.cleaned_data.get(name)) for name in BALLOTS)
         sums = {cell: figure for cell, figure in self.read.items() if cell != "issued"}
@@ -288,7 +293,7 @@ class TallyForm(DetailFields):
         return before.times_typed if before and (is_same or is_mistyped) else 0
 
     def _row(self, assessment: Assessment) -> list[Counted]:
-        """The lines of one subject; none if it has no votes."""
+        """Return one subject's counts for each line of the ballot, or an empty list if it has no valid entry."""
         data, code = self.cleaned_data, assessment.code
         if any(cell in self.errors for cell in self.cells_of(code)):
             return []
@@ -307,7 +312,7 @@ class TallyForm(DetailFields):
         ]
 
     def _is_named(self, assessment: Assessment) -> bool:
-        """Whether the deputy belongs to this meeting even with an empty row: by its agenda, or by a choice."""
+        """Return whether the deputy reported at this meeting even if the row is empty: by agenda, or by choice."""
         chosen = self.cleaned_data.get(f"{assessment.code}-row") or assessment.delivery
         return chosen != NOT_RATED and (assessment.pk in self.expected or chosen != assessment.delivery)
 
@@ -316,7 +321,10 @@ class TallyForm(DetailFields):
         return chosen == Delivery.WRITTEN and not self.rules.written_on_ballot
 
     def _writes_beside(self, assessment: Assessment, rated: Iterable[Assessment]) -> bool:
-        """Whether an unrated written report belongs to this meeting, which has no agenda, by who else was heard."""
+        """Return whether to assign an unrated written report to this meeting, when the meeting has no agenda.
+
+        It is assigned if a rated deputy is of the same constituency or group, where the plan holds meetings by those.
+        """
 
         def place(about: Assessment) -> int | None:
             if self.rules.meets_by_constituency:
@@ -339,7 +347,7 @@ class TallyForm(DetailFields):
             ),
             totals=totals,
             times_typed=self._times_typed(totals),
-            unrated=tuple(one for one in others if self._is_named(one) or self._writes_beside(one, rated)),
+            unrated=tuple(other for other in others if self._is_named(other) or self._writes_beside(other, rated)),
             electorate=data.get("electorate", 0),
             scrutineers=names_in(data["scrutineers"]),
             tellers=names_in(data["tellers"]),

@@ -1,4 +1,4 @@
-"""What is typed from a signed tally sheet, and what can be wrong with it. The form and the actions ask the same."""
+"""The data of a signed tally sheet, and its validation. The form and the actions use the same checks."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
@@ -21,12 +21,12 @@ from evaluation.cycle.result.tally.cells import Cells
 from voting.count import counting, totals
 from voting.count.totals import SheetTotals, TotalsRules, check_totals
 
-FIRST_CELL = "0"  # of a row; it carries what is wrong with the sum
+FIRST_CELL = "0"  # an error in a row's sum is shown in the row's first cell
 
 
 @dataclass(frozen=True, slots=True)
 class RatedDeputy:
-    """Whose row it is. `delivery`: one of `plan.states.Delivery`."""
+    """The deputy of one row of the tally sheet. `delivery` is one of `plan.states.Delivery`."""
 
     assessment: Assessment
     delivery: str
@@ -34,7 +34,10 @@ class RatedDeputy:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SignedSheet(Details):
-    """`deputies` are in the order of `totals`. `notified_on`: None until all deputies have been told."""
+    """Everything that is entered from a signed tally sheet.
+
+    `deputies` are in the same order as the rows of `totals`. `notified_on` is None until all deputies have been told.
+    """
 
     title: str
     held_on: date
@@ -42,7 +45,7 @@ class SignedSheet(Details):
     place: str
     deputies: tuple[RatedDeputy, ...]
     totals: SheetTotals
-    unrated: tuple[Assessment, ...] = ()  # reported in writing, under a plan that has no vote on such reports
+    unrated: tuple[Assessment, ...] = ()  # they reported in writing, and the plan has no vote on such reports
     electorate: int = 0  # registered voters, where the plan asks for a share of them to be present
     scrutineers: tuple[str, ...]
     tellers: tuple[str, ...] = ()
@@ -50,21 +53,22 @@ class SignedSheet(Details):
     announced_at_meeting: bool = False
     notified_on: date | None = None
     scans: tuple[ScannedFile, ...] = ()
-    times_typed: int = 0  # as on `RecordedTally`
-    # why the scrutineers let results stand that a correction shows to have fallen short
+    times_typed: int = 0  # see `RecordedTally.times_typed`
+    # If a correction shows that the vote fell short of the rules: why the scrutineers let the results stand.
     decision: str = field(default="", compare=False)
-    decided_grade: str = ""  # with that decision, where the correction leaves grades tied
-    guests_away: tuple[int, ...] | None = field(default=None, compare=False)  # of the list; None: nobody was asked
+    decided_grade: str = ""  # the grade that they chose, if the correction leaves a tie
+    # the IDs of absent guests; None if the form did not ask
+    guests_away: tuple[int, ...] | None = field(default=None, compare=False)
 
     @property
     def starts_at(self) -> datetime:
-        """Midnight stands for an unknown hour: see `meeting.recorded.hour_is_known`."""
+        """Return when the meeting began. Midnight means that the time is unknown: see `recorded.hour_is_known`."""
         return timezone.make_aware(datetime.combine(self.held_on, self.held_at or time.min))
 
 
 @dataclass(frozen=True, slots=True)
 class Mistake:
-    """`field`: of the sheet or its totals; "" for all of it. With `deputy` it is a cell of that row."""
+    """An error on a tally sheet. `field` is "" for the sheet as a whole; with `deputy`, it is a cell of that row."""
 
     field: str
     message: str
@@ -147,13 +151,16 @@ CELL_AND_REASON = {
 
 
 def mistakes_in(sheet: SignedSheet, plan: Plan, rules: Rules | None = None) -> list[Mistake]:
-    """All that keeps this sheet from being recorded, whoever enters it. `rules`: the meeting's, if not the plan's."""
+    """Return all errors that prevent recording the tally sheet. Pass `rules` if the meeting has its own."""
     rules = rules or rules_of(plan)
     return [*_in_days(sheet, plan), *_in_names(sheet, rules), *_in_figures(sheet, plan, rules)]
 
 
 def refusing_rules(plan: Plan, rules: Rules, title: str) -> TotalsRules:
-    """Arithmetic, secrecy and law. A turnout below the office's own rule is entered as it was."""
+    """Return the rules whose breach refuses a tally: arithmetic, secrecy and the legal quorum.
+
+    The office's own attendance rule is left out, so a turnout below it can still be recorded.
+    """
     quorum = None if has_halls(rules) else statutory_quorum(plan, rules, title)
     return replace(totals_rules(rules), quorum=quorum, fewest_present=0)
 
@@ -202,6 +209,6 @@ def _in_figures(sheet: SignedSheet, plan: Plan, of_meeting: Rules) -> Iterator[M
 
 
 def cell_and_message(broken: counting.Discrepancy) -> tuple[str, str]:
-    """In which cell a broken rule is said, and what the procedure demands then."""
+    """Return the cell in which to show a broken rule, and the message that says what to do about it."""
     cell, message = CELL_AND_REASON[broken.rule]
     return cell, message % {"left": broken.left, "right": broken.right}

@@ -1,4 +1,4 @@
-"""The figures that an uploaded table gives a meeting's tally sheet. Of score sheets only the sums are kept."""
+"""Turns an uploaded table into figures for the tally form. Of scored ballots, only the sums are kept."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -32,7 +32,7 @@ from voting.count.scoring import decimal_text
 
 @dataclass(frozen=True, slots=True)
 class TallyReading(Reading):
-    """`cells`: the figures by field of the tally form. `ballots`: the marks of each score sheet."""
+    """A parsed upload. `cells` maps the tally form's fields to figures; `ballots` has each scored ballot's marks."""
 
     cells: dict[str, object] = field(default_factory=dict)
     ballots: list[str] = field(default_factory=list)
@@ -54,7 +54,10 @@ def layout_of(expected: Expected) -> Layout:
 def read_tally(
     data: bytes, names: Mapping[str, str], rules: Rules, group: str, answers: Mapping[str, str]
 ) -> TallyReading:
-    """`names`: the code of each subject on the ballot → its name. Raises UnreadableTable."""
+    """Parse an uploaded tally. `names` maps the code of each subject on the ballot to its name.
+
+    Raises UnreadableTable.
+    """
     expected = ballot_of(list(names.values()), rules, group)
     try:
         count = read_count_file(open_file(data), expected, answers, fewest_grades=1)
@@ -69,7 +72,8 @@ def read_tally(
         column for column in layout.columns if any(own.get(column.field) not in {None, ""} for _row, own in values)
     ]
     records = [Record(row, {column.field: own.get(column.field) for column in shown}) for row, own in values]
-    optional = [replace(column, repeats=column not in shown) for column in layout.columns]  # the preview hides those
+    # the preview hides the empty columns
+    optional = [replace(column, repeats=column not in shown) for column in layout.columns]
     reading = TallyReading(replace(layout, columns=optional), records, findings)
     if faulty_rows(findings):
         return reading
@@ -105,7 +109,7 @@ def _add_scores(reading: TallyReading, sheets: ScoreSheets, names: Mapping[str, 
         subjects[row.subject].append(row)
     for name, counted in zip(names.values(), sums.rows, strict=True):
         if isinstance(counted, ScoreCount):
-            reading.totals.extend(_compared(subjects[name], counted, sheets, rules))
+            reading.totals.extend(_compare_scores(subjects[name], counted, sheets, rules))
 
 
 def _marks(row: ScoredRow, criteria: Sequence[str]) -> str:
@@ -114,8 +118,8 @@ def _marks(row: ScoredRow, criteria: Sequence[str]) -> str:
     return score_marks(None if (score := row.scores[name]) is None else int(score) for name in criteria)
 
 
-def _compared(rows: list[ScoredRow], counted: ScoreCount, sheets: ScoreSheets, rules: Rules) -> list[Comparison]:
-    """The office's row totals added up, and its mean, each beside ours."""
+def _compare_scores(rows: list[ScoredRow], counted: ScoreCount, sheets: ScoreSheets, rules: Rules) -> list[Comparison]:
+    """Compare the sum of the file's row totals, and the file's mean, with the values that we computed."""
     name, points, comparisons = rows[0].subject, sum(counted.sums), []
     why = _("The scores on the ballots count. Valid: %(valid)s, invalid: %(invalid)s, abstentions: %(blank)s.")
     why %= {"valid": counted.valid, "invalid": counted.invalid, "blank": counted.abstain}
@@ -131,7 +135,7 @@ def _compared(rows: list[ScoredRow], counted: ScoreCount, sheets: ScoreSheets, r
 
 
 def _add_totals(reading: TallyReading, lists: list[TotalsList], names: Mapping[str, str], rules: Rules) -> None:
-    """What does not add up is a warning here: the form says it again in the cell, where it can be corrected."""
+    """Add the totals by grade to `reading`. A wrong sum is only a warning, because the form lets the clerk fix it."""
     cells, codes, checks = Cells(rules), {name: code for code, name in names.items()}, Findings()
     stated: dict[str, set[int | None]] = {"issued": set(), "returned": set()}
     for listed in lists:
@@ -147,7 +151,8 @@ def _add_totals(reading: TallyReading, lists: list[TotalsList], names: Mapping[s
             figures["invalid"] = record.values["invalid"] if "invalid" in listed.words else listed.void
             counts = {column: read_count(figure) or 0 for column, figure in figures.items()}
             reading.cells.update({f"{key}-{column}": counts.get(column) for column in cells.columns})
-            if "invalid" not in listed.words and not listed.void:  # then it follows the wholly invalid ballots
+            # the form then uses the number of wholly invalid ballots
+            if "invalid" not in listed.words and not listed.void:
                 reading.cells[f"{key}-invalid"] = None
             stated["issued"].add(read_count(record.values["issued"]) or listed.issued)
             stated["returned"].add(read_count(record.values["returned"]) or listed.returned)

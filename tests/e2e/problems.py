@@ -43,11 +43,12 @@ def decides(
     clerk: Visitor, about: Assessment, worded: Mapping[str, str], not_taken_up: Mapping[str, str], latest: date
 ) -> None:
     """`worded`: what is listed → the office's words. `not_taken_up`: → the reason. No deadline stays after `latest`."""
-    opens_list(clerk, about).sees("才能办结清单").presses("确定处理意见").sees("晚于实施方案")
+    opens_list(clerk, about).sees("才能办结清单").presses("确定处理意见")
     for problem, wording in worded.items():
         row = row_of(clerk, problem)
         deadline = row.get_by_label("完成时限")
         if deadline.input_value() > latest.isoformat():
+            assert "晚于实施方案" in row.inner_text()
             deadline.fill(latest.isoformat())
         row.locator("[name$=-problem]").fill(wording)
     for problem, reason in not_taken_up.items():

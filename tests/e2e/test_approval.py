@@ -17,7 +17,7 @@ def test_the_clerk_masks_what_the_marks_missed(people, phone, desk) -> None:
 
     phone(by).opens(reverse("list_approvals")).presses("关于加装坡道的建议").sees("公开后显示为")
     office = desk(by).opens("/").sees("建议公开审核").opens(reverse("list_approvals")).presses("关于加装坡道的建议")
-    office.writes("其他需要隐去的文字", "低保户").presses("更新预览").sees("他是×××").presses("同意公开")
+    office.writes("其他需要隐去的文字", "低保户\n刘大海").presses("更新预览").sees("他是×××").presses("同意公开")
 
     reader = phone(scripted=False).opens(reverse("public_suggestions", args=[people.town.code]))
     reader.presses("关于加装坡道的建议").sees("柳湾路×××反映，他是×××，楼前没有坡道。电话×××。")

@@ -146,12 +146,10 @@ def tells(clerk: Visitor) -> None:
 
 
 def lists_problems(clerk: Visitor) -> None:
-    """She words a problem that names a voter, and later approves the deadlines that the deputies propose."""
-    problems = goes_on(clerk, "登记问题和整改措施").page.locator("textarea[name$=-problem]")
-    named = clerk.page.locator("tbody").filter(has=clerk.page.locator("mark"))
-    for row in named.all():
+    """She reads and ticks each problem that has a mark, and later approves the deadlines that the deputies propose."""
+    rows = goes_on(clerk, "登记问题和整改措施").page.locator("table.grid > tbody")
+    for row in rows.filter(has=clerk.page.locator("mark")).all():
         row.locator("input[name$=-listed]").check()
-    problems.filter(has_text="丁美华").fill("小区停车难")
     clerk.presses("保存").sees("已保存")
     street.deputies_plan()
     goes_on(goes_home(clerk), "审定整改事项和完成时限").presses("保存").sees("已保存")

@@ -9,6 +9,7 @@ from django.utils import timezone
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import User
 from evaluation.cycle.rectification.actions.lists import add_item
+from evaluation.cycle.result.work_deadline import rectification_ends
 from evaluation.work.station.actions.concerns import hear, pass_on
 from evaluation.work.station.queries import due_on
 from evaluation.work.station.rules import Rules
@@ -86,4 +87,5 @@ def test_a_rectification_item_that_is_not_escalated(people, is_handed_in, days):
     refresh_todos(using="default", plan=[object()])
     with on(last + days * DAY):
         assert ("督办逾期整改事项" in late_at_home(people.insider)) == (days > 0 and not is_handed_in)
-    assert Todo.objects.get(kind__in=("rectification.sign_off", "rectification.carry_out")).due_on == last
+    due = rectification_ends(about) if is_handed_in else last  # the measure's own day is the deputy's alone
+    assert Todo.objects.get(kind__in=("rectification.sign_off", "rectification.carry_out")).due_on == due

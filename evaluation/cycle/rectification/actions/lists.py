@@ -187,7 +187,7 @@ def carry_over_items(*, assessments: Sequence[Assessment], by: Membership) -> li
 
 
 def _successor(item: Item, assessment: Assessment) -> Item:
-    """Create the item in the later year with all that was typed. Only a deadline that this year needs is asked for."""
+    """Copy the item into the later year. It is open again if that plan requires a deadline and the item has none."""
     successor = Item(assessment=assessment, source=ItemSource.LAST_YEAR, came_from=item)
     for name in _CARRIED:
         setattr(successor, name, getattr(item, name))

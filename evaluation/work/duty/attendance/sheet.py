@@ -36,7 +36,7 @@ _TIME = re.compile(r".*\d{1,2}:\d\d(?::\d\d)?|\d{4}-\d\d-\d\d")
 
 
 def _presence(value: object) -> str:
-    """What the cell says by itself; `_complete` has the last word."""
+    """Parse one cell. `_complete` may override the result."""
     return (entry_in(squeezed(value)) or Entry()).presence
 
 

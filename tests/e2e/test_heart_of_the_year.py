@@ -55,6 +55,8 @@ def forty_arrive(about, people):
 
 def reads_opinions(clerk):
     def topic_of(text):
+        if text == UNTIDY[0]:
+            return LAMPS
         return next((wording for wording, texts in MATTERS.items() if text.startswith(texts)), None)
 
     clerk.opens("/").presses("审核整理群众意见")

@@ -1,4 +1,9 @@
-"""The transitions for calls, stuck jobs and group chat bots."""
+"""Declares who may act on calls, stuck jobs and group chat bots, and which action reverses each one (`back`).
+
+A call is a notification that somebody passes on by phone or SMS, because its recipient has no working e-mail. A stuck
+job is a background job that failed or whose outcome is uncertain. The office either retries it (`SEND_AGAIN`) or marks
+it as done (`RESOLVE_JOB`). The actions themselves are in `actions.py`.
+"""
 
 from functools import partial
 
@@ -39,6 +44,7 @@ END_CHAT = Transition(
 
 
 def _called_today(by: Membership) -> Q:
+    """Select the calls that this member marked as made today. A member may take back only those."""
     return Q(made_by=by.pk, made_at__date=timezone.localdate()) if MAKE_CALL.role_may(by) else NOBODY
 
 

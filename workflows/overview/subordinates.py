@@ -1,4 +1,7 @@
-"""Reports on lower congresses to the one above: their progress and published results, never drafts or opinions."""
+"""Collects what a congress may see of the congresses below it: progress and published results.
+
+Drafts and opinions are never included. A "single meeting" is a meeting that was set up without a yearly plan.
+"""
 
 from dataclasses import dataclass
 from typing import Any
@@ -32,7 +35,8 @@ ABOVE = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM})
 class Subordinate:
     """A lower congress with the figures of its latest published plan.
 
-    If it held only single meetings, it has a year but no plan. If it has neither, every field but `name` is None.
+    If the congress held only single meetings, the year and figures are set, but the fields that describe a plan are
+    None. If it has neither a plan nor a meeting, every field but `name` is None.
     """
 
     name: str
@@ -62,10 +66,10 @@ class Subordinate:
 def progress_of_subordinates(
     who: Membership, *, with_results: bool = True, year: int | None = None
 ) -> list[Subordinate]:
-    """Return the progress of the congresses directly below the user's that use this site, in one query.
+    """Return a row for each congress that is directly below the user's congress and uses this site, in one query.
 
-    The figures are for `year`, or else for the year of each one's latest plan. They include single meetings, whether or
-    not those were joined to a plan.
+    The figures are for `year`. Without `year`, they are for the year of each congress's latest plan. Single meetings
+    count too, whether or not they were joined to a plan.
     """
     if who.congress.level == Level.TOWN:
         return []

@@ -36,7 +36,8 @@ def prune_every_night() -> None:
 # LONG, because a single transaction would lock the audit log until the last office is done.
 @runner("pruning.prune", style=Style.LONG, bulk=True)
 def prune(_work: Work) -> None:
-    scrub(at_night=True)  # also if a vote was left open by mistake
+    # Erase the remains of deleted voting rows from the database's files, even if a vote was left open by mistake.
+    scrub(at_night=True)
     delete_what_is_over()
 
 

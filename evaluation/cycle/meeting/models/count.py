@@ -97,7 +97,7 @@ class RecordedRow(models.Model):
     # abstained, invalid], …]}; for scores, the fields of `voting.count.outcomes.ScoreCount`.
     figures = models.JSONField(null=True, blank=True)
     recused = models.BooleanField(default=False)  # the deputy is a voter too, and leaves this row blank
-    recused_absent = models.BooleanField(default=False)
+    recused_absent = models.BooleanField(default=False)  # the recused deputy did not attend the meeting
 
     class Meta:
         ordering = ["order"]
@@ -108,10 +108,13 @@ class RecordedRow(models.Model):
 
 
 class Decision(models.Model):
-    """The officers' decision about one shortfall of a vote. If there are several, the latest one applies."""
+    """The officers' decision about one shortfall of a vote, such as a low turnout or a tie.
+
+    If there are several decisions about the same shortfall, the latest one applies.
+    """
 
     meeting = models.ForeignKey("meeting.Meeting", models.CASCADE, related_name="decisions")
-    key = models.CharField(max_length=80)
+    key = models.CharField(max_length=80)  # `Shortfall.key`, which identifies the shortfall
     shortfall = models.JSONField()  # a `documents.statements.shortfalls.Shortfall`, as it was at the decision
     repeats = models.BooleanField()  # True: the vote is repeated. False: the count stands.
     officers = models.CharField(max_length=80)

@@ -169,7 +169,7 @@ def test_two_saves_at_the_same_moment_are_compared_under_the_lock(people, monkey
 
     def when_both_have_come(*given):
         both_sent.wait()
-        acquire(*given)
+        return acquire(*given)
 
     monkeypatch.setattr(SaveLock, "acquire", when_both_have_come)
     events = AuditEvent.objects.count()

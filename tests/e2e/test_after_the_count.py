@@ -70,3 +70,37 @@ def test_a_streets_items_are_signed_off_and_two_disputes_settled_in_one_save(peo
     clerk.looks().presses("保存").sees("进展已记录")
     assert list(Item.objects.exclude(state="closed").values_list("problem", "state")) == [(LAMPS, "under_way")]
     assert effort.clicks == 2, effort
+
+
+CHARACTERS_A_LINE = """(field) => {
+  const style = getComputedStyle(field);
+  const room = field.clientWidth - parseFloat(style.paddingLeft) - parseFloat(style.paddingRight);
+  return Math.floor(room / parseFloat(style.fontSize));
+}"""
+WIDTH_BESIDE_A_SCROLL_BAR = 1280 - 15
+
+
+@pytest.fixture
+def plan_with_problems(people):
+    plan = make_plan(people.town, objections=False, sign_off=False)
+    for order, surname in enumerate("闻岑祁温邵霍", 1):
+        about = plan.assessments.create(kind=SubjectKind.NAME, name=f"{surname}书远", order=order)
+        make_result(about, ("优秀", 28), grade="优秀", state="acknowledged", notified_at=timezone.now())
+        Opinion.objects.create(assessment=about, text=ROAD, heard_on=days_ago(0), is_problem=True, state="kept")
+    return plan
+
+
+def test_a_problem_and_its_measure_each_have_24_characters_a_line(plan_with_problems, people, desk):
+    page = desk(people.insider).opens(reverse("measures_sheet", args=[plan_with_problems.code])).page
+    page.set_viewport_size({"width": WIDTH_BESIDE_A_SCROLL_BAR, "height": 800})
+    for column in ("problem", "measure"):
+        assert page.locator(f".grid [name$='-{column}']").first.evaluate(CHARACTERS_A_LINE) >= 24
+
+
+def test_the_heading_row_does_not_cover_the_cell_in_focus(plan_with_problems, people, desk):
+    page = desk(people.insider).opens(reverse("measures_sheet", args=[plan_with_problems.code])).page
+    page.set_viewport_size({"width": 1280, "height": 500})
+    cell, heading = page.locator(".grid [name$='-measure']").nth(1), page.locator(".grid thead th").first
+    cell.evaluate("(field) => scrollBy(0, field.getBoundingClientRect().top - 75)")
+    cell.focus()
+    assert cell.bounding_box()["y"] >= heading.bounding_box()["y"] + heading.bounding_box()["height"]

@@ -6,7 +6,7 @@ from evaluation.cycle.report.matching import Candidate, Doubt
 from evaluation.cycle.report.models import DutyReport
 
 DOUBTS = {
-    Doubt.NO_NAME: gettext_lazy("No deputy's name was found in the file."),
+    Doubt.NO_NAME: gettext_lazy("No deputy's name from this sheet was found in the file."),
     Doubt.SEVERAL: gettext_lazy("The title or file name mentions more than one deputy."),
     Doubt.NAMESAKES: gettext_lazy("Several deputies have this name."),
     Doubt.CONTRADICTION: gettext_lazy("The file name and the text give different authors."),

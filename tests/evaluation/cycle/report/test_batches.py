@@ -79,7 +79,7 @@ def test_doubtful_and_refused_files_say_why(plan: Plan, people: People, signed_i
     browser = signed_in(people.insider)
     sent(browser, plan, 无名_docx=word("走访选民。"), 照片_docx=b"\x89PNG\r\n\x1a\n" + b"\0" * 99, 空_docx=b"")
     tab = sheet(browser, plan)
-    for words in ("没有找到代表姓名", "照片或PDF", "文件是空的"):
+    for words in ("没有找到本表所列的代表姓名", "照片或PDF", "文件是空的"):
         assert words in tab.text
     tab.press()
     assert set(DutyReport.objects.values_list("state", flat=True)) == {"drafting"}

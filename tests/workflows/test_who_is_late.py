@@ -7,13 +7,17 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
+from evaluation.base.core.models import Todo
 from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.rectification.actions.items import hand_in_item
+from evaluation.cycle.rectification.actions.lists import add_item
+from evaluation.cycle.rectification.papers.items import rectify_ledger
 from evaluation.cycle.rectification.queries import overdue
 from evaluation.cycle.result.actions import raise_objection
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import last_day_to_object
+from tests.golden.reading_back import lines_of
 from tests.people import sign_in
 from tests.workflows import play
 from tests.workflows.test_outliving import planned
@@ -77,6 +81,23 @@ def test_work_that_waits_for_its_sign_off_is_the_offices_to_do(town_plan, ours, 
     home = sign_in(people.insider).get("/").context["home"]
     (url,) = (line.url for line in home.todos if "销号" in line.title)
     assert url == reverse("progress_sheet", args=[town_plan.code])
+
+
+def test_a_problem_is_overdue_everywhere_once_its_measure_is_late(town_plan, ours, people, clock):
+    hear_all(town_plan)
+    add_item(assessment=ours, problem="答复偏慢", by=people.insider)
+    last = Todo.objects.get(kind="rectification.plan_items").due_on
+    clock.shift(last - timezone.localdate())
+    assert (late_deputies(town_plan, people), overdue(last).count()) == ([], 0)
+    clock.shift(timedelta(days=1))
+    listed = [item.assessment.subject.name for item in overdue(timezone.localdate())]
+    assert late_deputies(town_plan, people) == listed == [ours.subject.name]
+    clerk = sign_in(people.insider)
+    assert "已逾期1天" in clerk.get(reverse("list_items"), {"show": "overdue"}).text
+    assert "逾期1项" in clerk.get("/rectification/overview/").text
+    assert [row.outcome for row in rectify_ledger(town_plan).items] == ["待定措施，已逾期"]
+    report = clerk.get(f"/papers/{town_plan.code}/upward/")
+    assert "有1项已逾期" in "".join(lines_of(report.getvalue()))
 
 
 def test_a_time_to_object_and_an_open_objection_make_nobody_late(town_plan, ours, people, clock):

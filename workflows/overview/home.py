@@ -29,7 +29,7 @@ from evaluation.cycle.plan.subjects import subject_name
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.plan.transitions import CHOOSE, REMIND
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.queries import ESCALATED, escalated_to, overdue
+from evaluation.cycle.rectification.queries import ESCALATED, OWED_ON, escalated_to, overdue
 from evaluation.cycle.result.follow_up.queries import publishable
 from evaluation.cycle.result.follow_up.transitions import PUBLISH
 from workflows.flows.desk_pages import PUBLICATION
@@ -318,7 +318,7 @@ class HomePage:
         if who.role != Role.ORGANISER or not late:
             return []
         items = overdue(self.today).filter(assessment__plan__in=late).exclude(ESCALATED)
-        count, first = items.aggregate(Count("pk"), Min("due_on")).values()
+        count, first = items.aggregate(count=Count("pk"), first=Min(OWED_ON)).values()
         about = ngettext("%(count)s rectification item", "%(count)s rectification items", count) % {"count": count}
         page = reverse("list_items", query={"show": "overdue"})
         return [TodoLine(_("Follow up overdue rectification"), page, who, about, first)] if count else []

@@ -9,7 +9,8 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.cases.deadlines import Deadline
 from evaluation.base.cases.models import Case, Step
-from evaluation.base.core.models import Recording
+from evaluation.base.core.models import Recording, Todo
+from evaluation.base.core.todos import owed
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.opinion.models import Opinion
@@ -18,6 +19,7 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.rectification.states import (
     DONE,
     MAINTAINED,
+    PLAN_TODO,
     WITH_THE_DEPUTY,
     DisputeState,
     ItemSource,
@@ -26,6 +28,11 @@ from evaluation.cycle.rectification.states import (
 )
 from evaluation.cycle.result.models import VoterRemark
 from evaluation.work.suggestion.models import Suggestion
+
+
+def measures_owed(assessment: Any) -> models.QuerySet[Todo]:
+    """Return the dated to-do, if any, that asks for the measures of an assessment, given by key or `OuterRef`."""
+    return owed().filter(subject_type="plan.assessment", subject_id=assessment, kind=PLAN_TODO)
 
 
 class ListClosing(Closing):
@@ -154,9 +161,22 @@ class Item(Case, Worded):
         """Return whether the item's deadline is still running. It stops when the work is reported as done."""
         return self.state in WITH_THE_DEPUTY and not self.is_unconfirmed
 
+    @cached_property
+    def measure_due_on(self) -> date | None:
+        """The last day for its deputy to plan measures. It costs no query on rows of `with_disputes`."""
+        return measures_owed(self.assessment_id).values_list("due_on", flat=True).first()
+
+    @property
+    def owed_on(self) -> date | None:
+        """Its own deadline or, while it has neither that nor a measure, the last day to plan one."""
+        return self.due_on or (self.measure_due_on if self.state == ItemState.OPEN else None)
+
+    def is_late_on(self, day: date) -> bool:
+        return self.is_owed and self.owed_on is not None and self.owed_on < day
+
     @property
     def is_late(self) -> bool:
-        return self.is_owed and self.due_on is not None and self.due_on < timezone.localdate()
+        return self.is_late_on(timezone.localdate())
 
     @property
     def state_label(self) -> str:

@@ -2,7 +2,9 @@
 
 from datetime import date, timedelta
 
-from django.db.models import BooleanField, Case, Exists, ExpressionWrapper, OuterRef, Q, QuerySet, When
+from django.db.models import BooleanField, Case, Exists, ExpressionWrapper, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models.functions import Coalesce
+from django.db.models.lookups import GreaterThanOrEqual, LessThan, LessThanOrEqual
 from django.utils.timezone import localdate
 
 from evaluation.base.cases.deadlines import Period
@@ -16,7 +18,7 @@ from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import assessments, current_closing, rules_of
 from evaluation.cycle.plan.relations import of, own, reader
 from evaluation.cycle.plan.states import IN_FORCE, PlanState, Process
-from evaluation.cycle.rectification.models import Decision, Dispute, Item, ListClosing
+from evaluation.cycle.rectification.models import Decision, Dispute, Item, ListClosing, measures_owed
 from evaluation.cycle.rectification.states import DONE, MAINTAINED, WITH_THE_DEPUTY, DisputeState, ItemState
 from evaluation.cycle.result.grading.from_count import time_to_plan_from, unrated_time_to_plan_from
 from evaluation.cycle.result.models import Result
@@ -30,6 +32,10 @@ PLANS_WITHOUT_SIGN_OFF = Plan.objects.filter(parameters__sign_off__value=False)
 NO_SIGN_OFF = through("assessment__plan", Q(parameters__has_key="sign_off", parameters__sign_off__value=False))
 # reads the rules once for each item, where the negation reads them twice
 _NEEDS_SIGN_OFF = Case(When(assessment__plan__parameters__sign_off__value=False, then=False), default=True)
+_MEASURE_DUE_ON = Case(
+    When(state=ItemState.OPEN, then=Subquery(measures_owed(OuterRef("assessment")).values("due_on")))
+)
+OWED_ON = Coalesce("due_on", _MEASURE_DUE_ON)  # as `Item.owed_on`
 OPEN = ~Q(state__in=DONE)  # as `Item.is_open`: whatever the plan's rules, and whether or not its stage is over
 OUTSTANDING = OPEN | Q(awaits_ruling=True)  # as `Item.is_outstanding`, over rows of `with_disputes`
 UNCONFIRMED = OPEN & Q(is_unconfirmed=True, assessment__plan__state__in=FOLLOWED)
@@ -62,10 +68,10 @@ def _disputed(by: Membership | None) -> Q:
 
 
 def with_disputes(rows: QuerySet[Item], by: Membership | None = None) -> QuerySet[Item]:
-    """Each with `needs_sign_off`, and with `awaits_ruling` and `is_disputed`, as far as the reader `by` knows."""
+    """Annotate the cached properties of each item. Those about disputes say only what the reader `by` knows."""
     waiting = Exists(_disputes_known(by).filter(state=DisputeState.WAITING))
     cached = {"awaits_ruling": waiting, "is_disputed": ExpressionWrapper(_disputed(by), BooleanField())}
-    return rows.annotate(**cached, needs_sign_off=_NEEDS_SIGN_OFF)
+    return rows.annotate(**cached, needs_sign_off=_NEEDS_SIGN_OFF, measure_due_on=_MEASURE_DUE_ON)
 
 
 def standings(today: date, by: Membership | None = None) -> dict[str, Q]:
@@ -74,10 +80,11 @@ def standings(today: date, by: Membership | None = None) -> dict[str, Q]:
     Whoever has reported the work as done has done their part, however long the sign-off takes.
     """
     owed = Q(state__in=WITH_THE_DEPUTY, is_unconfirmed=False)  # as `Item.is_owed`
+    soon = today + timedelta(days=DUE_WITHIN)
     return {
         "open": OPEN,
-        "due": owed & Q(due_on__range=(today, today + timedelta(days=DUE_WITHIN))),
-        "overdue": owed & Q(due_on__lt=today),
+        "due": owed & Q(GreaterThanOrEqual(OWED_ON, today), LessThanOrEqual(OWED_ON, soon)),
+        "overdue": owed & Q(LessThan(OWED_ON, today)),
         "disputed": _disputed(by),
     }
 
@@ -201,8 +208,8 @@ def escalation_day(item: Item) -> date | None:
 
 
 def unescalated(today: date) -> QuerySet[Item]:
-    """Overdue items that are not escalated yet. See `escalation_day` for when they will be."""
-    return overdue(today).filter(escalated_at=None, assessment__plan__state__in=FOLLOWED)
+    """Items past their own deadline that are not escalated yet. See `escalation_day` for when they will be."""
+    return overdue(today).filter(due_on__isnull=False, escalated_at=None, assessment__plan__state__in=FOLLOWED)
 
 
 def escalated() -> QuerySet[Item]:

@@ -15,6 +15,7 @@ class ItemState(TextChoices):
 
 
 # waiting for the deputy
+PLAN_TODO = "rectification.plan_items"  # the kind of to-do that asks for the measures
 WITH_THE_DEPUTY = (ItemState.OPEN, ItemState.UNDER_WAY, ItemState.RETURNED)
 DONE = (ItemState.CLOSED, ItemState.CARRIED_OVER, ItemState.ENDED)  # in every other state an item is open
 

@@ -25,7 +25,7 @@ from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.rectification.problems.account import Account, accounts_of
 from evaluation.cycle.rectification.problems.raised import Candidate, awaiting_further_letter, keys_of
 from evaluation.cycle.rectification.queries import FOLLOWED, PLANS_WITHOUT_SIGN_OFF, due_if_late, left_office
-from evaluation.cycle.rectification.states import DONE, ItemState
+from evaluation.cycle.rectification.states import DONE, PLAN_TODO, ItemState
 from evaluation.cycle.rectification.transitions import is_office_for
 from evaluation.cycle.result.grading.from_count import time_to_plan_from, unrated_time_to_plan_from
 from evaluation.cycle.result.grading.poor_results import passed_again, perhaps_poor, told_result, with_poor_result
@@ -35,7 +35,7 @@ from evaluation.cycle.result.todos import ACKNOWLEDGE, has_named_reader, is_fina
 from evaluation.cycle.result.work_deadline import rectification_ends
 
 PLAN = Kind(
-    "rectification.plan_items",
+    PLAN_TODO,
     _("List the problems and plan a measure for each"),
     "list_of_items",
     ("rectification.plan_item",),

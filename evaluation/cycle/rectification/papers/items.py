@@ -190,7 +190,7 @@ def rectify_ledger(plan: Plan) -> RectifyLedger:
     rows = with_disputes(listed).prefetch_related("steps__by__user", "steps__by__deputy", "steps__recording__deputy")
     is_plain = not (counts.disputed or counts.not_taken_up or counts.undecided)
     last = _last_day(rows)
-    late_since = [item.due_on + timedelta(days=1) for item in rows if item.due_on and item.is_late]
+    late_since = [item.owed_on + timedelta(days=1) for item in rows if item.owed_on and item.is_late]
     return RectifyLedger(
         round=round_of(plan),
         made_on=last and max([last, *late_since]),

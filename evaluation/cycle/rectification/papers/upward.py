@@ -67,7 +67,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     )
     in_table = [(about.subject.name, by_subject[about.pk].counts) for about in subjects if hasattr(about, "result")]
     no_row = [(about.subject.name, by_subject[about.pk].counts) for about in subjects if not hasattr(about, "result")]
-    days = [item.due_on for item in listed if not _is_overdue(item, day)]
+    days = [item.due_on for item in listed if not item.is_late_on(day)]
     measures = tuple(
         MeasureRow(
             name=name_of(about),
@@ -141,10 +141,6 @@ def _naming(plan: Plan, day: date) -> Callable[[Assessment], str]:
     return name_of
 
 
-def _is_overdue(item: Item, day: date) -> bool:
-    return item.is_owed and (item.due_on or day) < day
-
-
 def _reopened(items: Iterable[Item]) -> int:
     """Count those that were done, and on which work was resumed because a voter said otherwise."""
     accepted = Dispute.objects.filter(item__in=[item.pk for item in items], reopening__action=REOPEN.name)
@@ -187,7 +183,7 @@ def _earlier_measures(plan: Plan, day: date, name_of: Callable[[Assessment], str
     return EarlierMeasures(
         counts=Account(items=latest).counts,
         reopened=_reopened(followed),
-        overdue=sum(_is_overdue(item, day) for item in unresolved),
+        overdue=sum(item.is_late_on(day) for item in unresolved),
         has_older=years != {plan.year - 1},
         still_open=tuple(_open_row(name, items) for name, items in by_name.items()),
         measures=measures if are_named else (),

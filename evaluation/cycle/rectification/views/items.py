@@ -34,6 +34,7 @@ from evaluation.cycle.rectification.overview import READERS
 from evaluation.cycle.rectification.presenters.item import ItemPage
 from evaluation.cycle.rectification.presenters.lists import MOST_TO_CHOOSE, ListPage, lists_to_choose, plans_with_sheets
 from evaluation.cycle.rectification.queries import (
+    OWED_ON,
     earlier_problems,
     lists_visible_to,
     open_earlier_problems,
@@ -87,7 +88,7 @@ def list_items(request: MemberRequest) -> HttpResponse:
     if chosen := request.GET.get("deputy"):
         return redirect("list_of_items", assessment_of(by, chosen).code)
     show = request.GET.get("show", "all" if "q" in request.GET else "open")
-    shown = visible_to(by).filter(standings(timezone.localdate(), by).get(show, Q())).order_by("due_on", "pk")
+    shown = visible_to(by).filter(standings(timezone.localdate(), by).get(show, Q())).order_by(OWED_ON, "pk")
     year, group = (_number(request.GET.get(name, "")) for name in ("year", "group"))
     if year:
         shown = shown.filter(assessment__plan__year=year)

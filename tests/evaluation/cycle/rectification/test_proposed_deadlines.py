@@ -43,7 +43,9 @@ def test_approving_it_later_or_taking_that_back_moves_the_item_to_no_other_notic
 
 def test_the_report_holds_the_deputy_to_it_as_the_ledger_does(proposed, assessment):
     told = problems_of_year(assessment.plan, proposed.due_on + timedelta(1))
-    assert ([row.due_on for row in told["measures"] if row.problem == LAMPS], told["overdue"]) == ([proposed.due_on], 1)
+    assert [row.due_on for row in told["measures"] if row.problem == LAMPS] == [proposed.due_on]
+    # the other problem is overdue on both days, because it still has no measure
+    assert (problems_of_year(assessment.plan, proposed.due_on)["overdue"], told["overdue"]) == (1, 2)
 
 
 def test_an_upgrade_tells_what_the_office_listed_from_what_a_deputy_brought_up(proposed, assessment, people):

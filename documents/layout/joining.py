@@ -13,6 +13,7 @@ _MAIN = "word/document.xml"
 _TINY = '<w:spacing w:line="20" w:lineRule="exact"/>'
 _EVEN_FOOTER = re.compile(r'<w:footerReference w:type="even"[^>]*>')
 _SECTION = re.compile(r"<w:sectPr>.*?</w:sectPr>")
+_BOOKMARK = re.compile("<w:bookmark(?:Start|End) [^>]*/>")
 _SHAPE_TYPE = re.compile(r"<v:shapetype .*?</v:shapetype>")  # of name cards; a file defines it once
 _NO_FOOTER = '<w:sectPr><w:footerReference w:type="default" r:id="rIdEven"/>'  # see `parts_for_joining`
 
@@ -26,7 +27,8 @@ def join_papers(papers: Sequence[tuple[bytes, int]], *, title: str, issuer: str)
             styles = {name: package.read(name).decode() for name in ("word/styles.xml", "word/fontTable.xml")}
         content, tag, page = rest.partition("</w:body>")[0].rpartition("<w:sectPr>")
         content = _SECTION.sub(lambda cover: _on_its_own(cover[0]), content)
-        sections += [(content, _on_its_own(tag + page))] * copies
+        further = _BOOKMARK.sub("", content)  # a bookmark may stand only once, and every copy refers to the first
+        sections += [(further if number else content, _on_its_own(tag + page)) for number in range(copies)]
     body = "".join(_ended(*section) for section in sections[:-1]) + "".join(sections[-1])
     if first := _SHAPE_TYPE.search(body):
         body = body[: first.end()] + _SHAPE_TYPE.sub("", body[first.end() :])

@@ -66,13 +66,18 @@ RAISING = (Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)  # the stages in 
 
 
 def published_results(plan: Plan, until: Publication | None = None) -> QuerySet[Result]:
-    """Return the results that are public, or only those that were public at the time of the publication `until`."""
-    results = Result.objects.filter(public_results(), assessment__plan=plan)
+    """Return the results that are public, or those that were public at the time of the publication `until`.
+
+    A result that was corrected after that publication still belongs to it, although its new figures are not public yet.
+    """
+    results = Result.objects.filter(assessment__plan=plan)
     if until is None:
-        return results
+        return results.filter(public_results())
     so_far = plan.publications.filter(pk__lte=until.pk).values_list("assessments", flat=True)
     announced = Q(publication=None, notified_at__lte=until.entered_at)
-    return results.filter(announced | Q(assessment__in=[about for listed in so_far for about in listed]))
+    published = Q(assessment__in=[about for listed in so_far for about in listed])
+    corrected_since = Q(notified_entered_at__gt=until.entered_at)
+    return results.filter((public_results() & (announced | published)) | (published & corrected_since))
 
 
 def result_bulletin(plan: Plan, publication: Publication | None = None) -> ResultBulletin:

@@ -11,10 +11,14 @@ from evaluation.base.core.recording import recording
 from evaluation.cycle.archive.actions.issue_letter import issue_letter
 from evaluation.cycle.archive.actions.seal_bundle import report_upward
 from evaluation.cycle.archive.bundles.contents import bundle_entries
+from evaluation.cycle.archive.comparing.outdated import compare_copy
+from evaluation.cycle.archive.models import KeptCopy
+from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.models import Fault, Meeting
 from evaluation.cycle.meeting.papers.minutes import meeting_summary
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.result.actions import acknowledge_result, announce_results, feed_back
+from evaluation.cycle.result.follow_up.actions import publish_results
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.papers.results import feedback_letter, result_sheet
 from evaluation.cycle.result.tally.actions import correct_tally, record_held_meeting, record_tally, sheet_of
@@ -24,6 +28,8 @@ from evaluation.outcomes.public.models import Site
 from tests.evaluation.cycle.result.sheets import days_ago, signed_sheet
 from tests.evaluation.cycle.single.typed import confirming
 from tests.factories import make_assessment, make_plan
+from tests.golden.reading_back import lines_of
+from tests.people import sign_in
 from voting.count.totals import TotalsRow
 
 
@@ -249,3 +255,30 @@ def test_the_sheet_that_is_signed_in_the_hall_leaves_the_announcing_to_the_chair
     assert meeting_summary(entered.meeting).announcement == "测评结果已当场宣布。" * told
     announce_results(meeting=entered.meeting, by=entered.by)
     assert meeting_summary(entered.meeting).announcement == "测评结果已当场宣布。"
+
+
+@pytest.mark.slow
+@pytest.mark.pages
+@pytest.mark.parametrize("rows", [(0,), (0, 1)])
+def test_a_published_result_that_is_corrected_stays_in_its_bulletin(people, rows):
+    entered, clerk = Entered(people), sign_in(people.insider)
+    plan, names = entered.plan, [about.subject.name for about in entered.rated]
+    plan.parameters["published_later"] = {"value": True, "source": "local"}
+    plan.save()
+
+    def bulletin(key):
+        return "".join(lines_of(clerk.get(reverse("paper", args=[plan.code, key])).getvalue()))
+
+    publish_results(plan=plan, day=days_ago(5), way="公告栏", by=entered.by)
+    first = bulletin("bulletin")
+    for row in rows:
+        entered.change(Fault.SHEET, row)
+    assert (bulletin("bulletin"), [name in first for name in names]) == (first, [True, True])
+    correction = "".join(compare_copy(KeptCopy.objects.get(kind="result_bulletin")).lines)
+    assert all(f"{names[row]}\t" in correction for row in (0, 1))
+    assert (correction.count("\t19\t0\t0\t10\t"), "尚未公布" in correction) == (len(rows), False)
+
+    publish_results(plan=plan, day=days_ago(0), way="网站", by=entered.by)
+    second = bulletin("bulletin-2")
+    assert (bulletin("bulletin"), "更正" in second, [name in second for name in names]) == (first, True, [True, True])
+    assert [made.day for made in presidium_report(plan).publications] == [days_ago(5), days_ago(0)]

@@ -91,7 +91,7 @@ def own_year(
     meetings = meetings_with(results) if rated else []
     days = _days(meetings)
     reporting = _who_reported(rated, meetings)
-    roster = roster_of(congress, year, reporting)
+    roster = roster_of(congress, year)
     listed = {_person(about): _reporter_row(congress.name, about, days.get(about.pk)) for about in reporting}
     imported = _imported(congress, year, levels_below, reader)
     imported = {seat: row for seat, row in imported.items() if seat not in listed}

@@ -19,6 +19,7 @@ from evaluation.cycle.plan.actions.choosing import choose_deputies
 from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.papers.scheme import implementation_plan
 from evaluation.cycle.plan.selection.proposal import left_off, proposed_mandates
+from evaluation.outcomes.figures.county.own_year import own_year
 from evaluation.outcomes.succession.actions.seats import change_term
 from evaluation.outcomes.succession.queries import VACATED
 from tests.evaluation.outcomes.figures.term.office import excel, printed
@@ -127,6 +128,9 @@ def test_who_stays_in_office_through_the_towns_change_of_term_keeps_the_reports(
     table = printed(sign_in(people.insider), reverse("term_table"), level="district")
     assert "在任代表2人，本届已述职1人" in table
     assert "2025年" in table
+    make_plan(people.town, year=2027)
+    (row,) = [row for row in own_year(people.town, 2027).figures.levels if row.level == Level.DISTRICT]
+    assert (row.deputies, row.reported_in_term) == (2, 1)
 
 
 def test_the_three_years_run_from_the_first_day_of_the_own_term(people):

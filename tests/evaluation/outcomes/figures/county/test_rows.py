@@ -19,6 +19,7 @@ from tests.evaluation.cycle.single.typed import words_in
 from tests.evaluation.outcomes.figures.county.office import County, papers, votes
 from tests.evaluation.outcomes.figures.returns.lists import calls
 from tests.evaluation.outcomes.figures.returns.uploads import save
+from tests.evaluation.outcomes.figures.term.office import printed
 from tests.factories import make_plan
 from tests.table_habits import xlsx
 
@@ -118,6 +119,7 @@ def test_a_deputy_who_reported_and_left_counts_in_the_year_and_not_in_the_term(c
     county.gets(people.town, LevelFigures("district", 6, 1), names=(3,))
     Mandate.objects.filter(pk=county.seats[3].pk).update(ended_on=timezone.localdate(), end_reason="resigned")
     assert offices_table(county.account).rows[-1][4:7] == [11, 4, 3]
+    assert "在任代表11人，本届已述职3人" in printed(county.browser, reverse("term_table"))
 
 
 def test_the_report_on_the_towns_alone_gives_their_share(county, people):

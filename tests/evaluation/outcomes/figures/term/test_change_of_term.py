@@ -234,6 +234,32 @@ def test_a_return_counts_a_new_term_that_began_late_in_the_year_and_made_all_its
     assert (row.deputies, row.reported) == (2, 1)
 
 
+def town_deputies_in_return(people):
+    row = next(row for row in own_year(people.town, 2026).figures.levels if row.level == Level.TOWN)
+    return row.deputies, row.reported, row.reported_in_term
+
+
+def test_a_return_of_a_year_in_which_both_terms_reported_has_the_coverage_of_one(people):
+    make_result(make_assessment(make_plan(people.town, year=2026), people.deputy_mandate), ("称职", 28))
+    change_term(congress=people.town, number=16, started_on=date(2026, 3, 1), by=people.insider)
+    seats = [make_deputy(people.town, new_term(people), name, level="town") for name in ("莫远山", "路新")]
+    make_result(make_assessment(make_plan(people.town, year=2026), seats[0]), ("称职", 28))
+    assert town_deputies_in_return(people) == (2, 2, 1)
+    Mandate.objects.create(deputy=people.deputy_mandate.deputy, term=new_term(people), level=Level.TOWN)
+    assert town_deputies_in_return(people) == (3, 2, 1)
+
+
+def test_a_return_counts_a_deputy_who_reported_and_left_in_the_year_and_not_in_the_term(people):
+    PriorReport.objects.create(mandate=people.leader_mandate, year=2025)
+    make_result(make_assessment(make_plan(people.town, year=2026), people.deputy_mandate), ("称职", 28))
+    deputies, _reported, in_term = town_deputies_in_return(people)
+    end_mandate(mandate=people.deputy_mandate, ended_on=date(2026, 11, 1), reason="调离", by=people.insider)
+    assert town_deputies_in_return(people) == (deputies - 1, 1, in_term - 1)
+    successor = make_deputy(people.town, people.term, "路新", level="town")
+    Mandate.objects.filter(pk=successor.pk).update(started_on=date(2026, 12, 1))
+    assert town_deputies_in_return(people) == (deputies, 1, in_term - 1)
+
+
 def test_a_report_stays_in_the_table_when_the_seat_is_later_said_to_have_ended_before_its_year(people, signed_in):
     plan = make_plan(people.town, year=2026)
     make_result(make_assessment(plan, people.deputy_mandate), ("称职", 28), grade="称职")

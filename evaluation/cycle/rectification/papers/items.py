@@ -30,6 +30,7 @@ from documents.statements.problems import (
     problems_not_taken_up,
 )
 from evaluation.base.cases.models import Step
+from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.base.roster.office import staff_office_of
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Assessment, Plan
@@ -81,8 +82,8 @@ STATE_WORDS = {
 
 
 def _bare(text: str) -> str:
-    """Strip end punctuation; the template adds it."""
-    return text.strip().rstrip("。；;.")
+    """Return typed text as papers print it: with telephone numbers masked, and without end punctuation."""
+    return without_numbers(text).strip().rstrip("。；;.")
 
 
 def state_words(item: Item) -> str:
@@ -127,7 +128,7 @@ def _row(item: Item) -> dict[str, Any]:
         "problem": _bare(item.problem),
         "source": SOURCE_WORDS[ItemSource(item.source)],
         "measure": _bare(item.measure),
-        "responsible": item.responsible,
+        "responsible": without_numbers(item.responsible),
         "due_on": item.due_on,
         "progress": _progress(item),
         "state": state_words(item) + f"，{ITEM_UPHELD}" * (item.is_disputed and not item.awaits_ruling),
@@ -222,7 +223,8 @@ def _row_on(item: Item, day: date | None, due_on: date | None) -> ItemRow:
     if known:
         return replace(row, measure=_bare(known[-1].words), due_on=known[-1].due_on)
     if earlier := item.came_from:
-        return replace(row, measure=_bare(earlier.measure), responsible=earlier.responsible, due_on=earlier.due_on)
+        responsible = without_numbers(earlier.responsible)
+        return replace(row, measure=_bare(earlier.measure), responsible=responsible, due_on=earlier.due_on)
     return replace(row, measure="", responsible="", due_on=None)
 
 
@@ -320,4 +322,6 @@ def left_open_for(plan: Plan) -> Q:
 def open_items_before(plan: Plan) -> tuple[OpenItem, ...]:
     """Items carried over from earlier years. All deputies read the plan, so our wording names none of them."""
     left = items().filter(assessment__plan=plan, source=ItemSource.LAST_YEAR, is_unconfirmed=False)
-    return tuple(OpenItem(deputy=item.assessment.subject.name, problem=item.problem, state="") for item in left)
+    return tuple(
+        OpenItem(deputy=item.assessment.subject.name, problem=without_numbers(item.problem), state="") for item in left
+    )

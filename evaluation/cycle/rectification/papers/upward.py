@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
 from documents.statements.problems import ITEM_UPHELD, problems_without_sign_off
+from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.base.core.free_text.similar import ALIKE, likeness
 from evaluation.base.core.texts import bare
 from evaluation.base.roster.models import Mandate
@@ -51,7 +52,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     so_far: Counter[int] = Counter()
     for item in raised_first:
         if item in named and item.source != ItemSource.LAST_YEAR:
-            wording = " ".join(item.problem.split()).rstrip("。；;.？?！!")
+            wording = " ".join(without_numbers(item.problem).split()).rstrip("。；;.？?！!")
             worded[wording] += 1
             times[wording] += by_subject[item.assessment_id].times_raised(item)
             turn.setdefault(wording, so_far[item.assessment_id] + len(listed) * (item.source == ItemSource.SELF))
@@ -71,8 +72,8 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     measures = tuple(
         MeasureRow(
             name=name_of(about),
-            problem=item.problem,
-            measure=item.measure,
+            problem=without_numbers(item.problem),
+            measure=without_numbers(item.measure),
             due_on=item.due_on,
             outcome="" if measured == counts.raised else _outcome(item),
         )
@@ -174,12 +175,12 @@ def _earlier_measures(plan: Plan, day: date, name_of: Callable[[Assessment], str
     for item in unresolved:
         by_name[name_of(item.assessment)].append(item)
     measures = tuple(
-        MeasureRow(name=name, problem=item.problem, due_on=item.due_on)
+        MeasureRow(name=name, problem=without_numbers(item.problem), due_on=item.due_on)
         for name, items in by_name.items()
         for item in items
     )
     barred = {item.problem for item in {*followed} - _fit_to_name(followed)}  # a carried item keeps its words
-    are_named = len(measures) <= MAIN_PROBLEMS and barred.isdisjoint(row.problem for row in measures)
+    are_named = len(measures) <= MAIN_PROBLEMS and barred.isdisjoint(item.problem for item in unresolved)
     return EarlierMeasures(
         counts=Account(items=latest).counts,
         reopened=_reopened(followed),

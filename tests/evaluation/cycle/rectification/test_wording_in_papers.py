@@ -28,7 +28,7 @@ from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item
 from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.errors import VoterUnanswered
 from evaluation.cycle.rectification.models import Decision, Dispute, Item
-from evaluation.cycle.rectification.papers.items import rectify_ledger, rectify_notice, rectify_report
+from evaluation.cycle.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan, rectify_report
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.papers.results import comment_summary, feedback_letter
 from tests.evaluation.cycle.rectification.deciding import fill, sheet_about
@@ -167,6 +167,18 @@ def test_a_returned_claim_gives_way_to_the_next_and_the_ledger_says_what_was_don
     item.evidence.create(name="边沟.jpg", file="evidence/边沟.jpg")
     report, ledger = text_of(rectify_report(assessment)), text_of(rectify_ledger(assessment.plan))
     assert (first in report, "照片1张" in report, "边沟已疏通（已销号）" in ledger) == (False, True, True)
+
+
+@pytest.mark.slow
+def test_no_paper_prints_a_telephone_number_that_was_typed_into_an_item(assessment, five, people):
+    by, number = people.insider, "13800000000"
+    item = planned(listed(five[ROAD], by), by)
+    hand_in_item(item=item, text=f"已回访，电话{number}。", by=by)
+    Item.objects.update(problem=f"道路积水（{number}）", measure=f"联系{number}", responsible=f"唐小溪{number}")
+    plan = assessment.plan
+    papers = rectify_notice(assessment), rectify_plan(assessment), rectify_report(assessment), presidium_report(plan)
+    assert [type(paper) for paper in (*papers, rectify_ledger(plan)) if number in str(paper)] == []
+    assert "已回访，电话×××" in text_of(rectify_ledger(plan))
 
 
 @pytest.mark.parametrize("participation", ["deferred", "replaced", "withdrawn"])

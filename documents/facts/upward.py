@@ -241,8 +241,6 @@ class PresidiumReport(OfYear):
     reasons: Annotated[str, P("未列入整改", "the problems not taken up, and why; may be empty")] = ""
     table_note: Annotated[str, P("附表说明", "which problems in the table need no sign-off; may be empty")] = ""
     joined: tuple[JoinedMeeting, ...] = ()
-    opinions_apart: int = 0  # accepted as an argument, but not printed
-    opinions_waiting: int = 0  # accepted as an argument, but not printed
     letters: int = 0  # how many subjects are recorded as having received a letter
     upheld: int = 0  # how many of the disputed sign-offs were upheld
     has_list: bool = True  # the plan has a rectification stage
@@ -379,8 +377,6 @@ class PresidiumReport(OfYear):
             letters=0,
             archived=False,
             table_note="",
-            opinions_apart=0,
-            opinions_waiting=0,
             measured=0,
             planned=0,
             self_found=0,

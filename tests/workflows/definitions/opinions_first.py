@@ -34,7 +34,6 @@ class OpinionsFirstFlow(flow.Flow):
         page="list_opinions",
         over=conditions.opinions_collected,
         after=["opinion.close_collection"],
-        undone_by=["opinion.reopen_collection"],  # as a definition for an earlier release would
     ).Next(this.drafting)
     drafting = Step("再写报告", stage=Stage.DRAFTING, asks=[report.DRAFT, report.REVISE]).Next(this.review)
     review = Step("审核", stage=Stage.REVIEW, asks=[report.DRAFT, report.REVISE, report.REVIEW]).Next(this.count)

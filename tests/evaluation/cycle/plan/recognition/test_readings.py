@@ -76,6 +76,10 @@ READINGS = [
         "县、乡两级人大代表向选民述职。每年述职的县人大代表不少于20%。",
         {"coverage": covers(share="1/5")["coverage"] | {"at_least": True, "share_level": "county"}},
     ),
+    (
+        "县、乡两级人大代表向选民述职。县人大代表届内至少述职一次。",
+        {"coverage": covers(once=True)["coverage"] | {"due_level": "county"}},
+    ),
     ("县、乡两级人大代表向选民述职。每年安排20%的县、乡人大代表述职。", covers(share="1/5")),
     ("县、乡两级人大代表向选民述职。每年安排全县人大代表的20%述职。", covers(share="1/5")),
     ("县、乡人大代表向选民述职。每年安排20%的县人大代表述职。", {"reporting_level": ["county", "town"]}),

@@ -29,8 +29,8 @@ def suggestions() -> tuple[Paper, ...]:
         "series": "五届人大三次会议",
         "suggestion_number": "12",
         "signers": (
-            SignerRow(name="沈望舒", group="第一小组", phone="0710-5550121"),
-            SignerRow(name="江听澜", group="第二小组", phone="0710-5550122"),
+            SignerRow(name="沈望舒", group="第一小组", phone="0000-5550121"),
+            SignerRow(name="江听澜", group="第二小组", phone="0000-5550122"),
         ),
     }
     rows = (
@@ -64,7 +64,7 @@ def suggestions() -> tuple[Paper, ...]:
             made_on=date(2026, 5, 20),
             department="交通运输局",
             class_letter="B",
-            asked="路平，0710-5550101",
+            asked="路平，0000-5550101",
             answer=("我局已到现场查看，七盏路灯的线路老化。", "更换工程已列入今年维修计划。"),
             promise="更换七盏路灯",
             promised_on=date(2026, 9, 30),

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 FORTY = 40
 ACCUSATION, ADVERT = "听说修路的包工头给村干部送了红包。", "无抵押当天放款，加微信详询"
 UNSIGNED = "我们那里的路灯也不亮。"
-SIGNED = f"我是三组的王样例，电话13900000000，{UNSIGNED}"
+SIGNED = f"我是三组的王样例，电话0000-5550100，{UNSIGNED}"
 UNTIDY = (SIGNED, ACCUSATION, ADVERT)
 IN_OTHER_WORDS = (
     "一下大雨就积水，排水沟该清一清了",

@@ -39,7 +39,7 @@ def open_stations(world: "World") -> None:
             by=by,
             name=name,
             address=address,
-            phone=f"0300-555012{number}",
+            phone=f"0000-555012{number}",
             hours="工作日9:00—17:00",
             keeper=None,
             deputies=mandates[number::2],

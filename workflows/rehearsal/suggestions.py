@@ -21,9 +21,9 @@ if TYPE_CHECKING:
     from workflows.rehearsal.world import World
 
 DEPARTMENTS = (
-    Contact("交通运输局", "路平", "0710-5550101"),
-    Contact("教育局", "文晓", "0710-5550102"),
-    Contact("水利局", "江澄", "0710-5550103"),
+    Contact("交通运输局", "路平", "0000-5550101"),
+    Contact("教育局", "文晓", "0000-5550102"),
+    Contact("水利局", "江澄", "0000-5550103"),
 )
 
 

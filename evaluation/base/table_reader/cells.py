@@ -121,7 +121,7 @@ def read_phone(value: object) -> tuple[str, bool]:
     text = re.sub(r"(?<=\d)\.0$", "", unicodedata.normalize("NFKC", text_of(value)))
     text = re.sub(r"^1\.(\d{10})[Ee]\+10$", r"1\1", text)  # with an exponent, but with all its digits
     numbers = [_digits(part) for part in re.split(r"[/、;|]|或|,(?=\d{7})", text)]
-    numbers += [_digits(part) for part in (*str(value).splitlines(), *text.split()) if len(part) >= len("07105550101")]
+    numbers += [_digits(part) for part in (*str(value).splitlines(), *text.split()) if len(part) >= len("00005550101")]
     sure = [number for number in numbers if re.fullmatch(r"1[3-9]\d{9}|0\d{9,11}|\d{7,8}|\d{6}", number)]
     best = min(sure, key=lambda number: not number.startswith("1"), default="")
     return (best or _digits(text)[:30]), bool(best)

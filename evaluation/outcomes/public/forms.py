@@ -84,7 +84,7 @@ class ProfileForm(forms.Form):
         max_length=30,
         required=False,
         widget=forms.TextInput(attrs={"type": "tel"}),
-        validators=[RegexValidator(r"^[+(（]?\d[\d ()（）转-]{4,}$", _("Enter one number, for example 0710-5550101."))],
+        validators=[RegexValidator(r"^[+(（]?\d[\d ()（）转-]{4,}$", _("Enter one number, for example 0000-5550101."))],
         help_text=_("Anybody may read it, on your contact card and the public pages. Leave it empty to show none."),
     )
 

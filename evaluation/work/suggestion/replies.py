@@ -96,7 +96,7 @@ def answer_sheet(waiting: Iterable[Suggestion], rules: Rules, contact: str, *, o
 
 
 def _read_contact(value: object) -> str | None:
-    """A CSV may have a phone as a number: 13900000001.0, or 1.39E+10, of which the last digits are lost."""
+    """A CSV may have a phone as a number: with ".0" at its end, or as 1.39E+10, of which the last digits are lost."""
     text = text_of(value)
     return None if re.search(r"\d\.\d+[Ee]\+\d", text) else re.sub(r"(?<=\d{7})\.0+(?!\S)", "", text)
 

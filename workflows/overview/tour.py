@@ -34,6 +34,7 @@ from evaluation.cycle.result.actions import announce_results
 from evaluation.cycle.single.actions import hold_meeting, prepare_phones
 from evaluation.cycle.single.outline import Outline
 from evaluation.cycle.single.presenters import single_meetings
+from evaluation.outcomes.appraisal.commending.queries import plan_of_year
 from voting.actions.cast_ballot import cast_ballot
 from voting.actions.print_slips import confirm_batch, print_slips
 from voting.codes import new_tracker
@@ -152,8 +153,20 @@ def _slip(request: MemberRequest, meeting: Meeting | None) -> str:
     return slip if meeting and code == meeting.code else ""
 
 
+def _finished_year(by: Membership) -> dict[str, object]:
+    """Return the plan and the appraisal of the first year in which the office chose outstanding deputies."""
+    choice = by.congress.commendations.order_by("year").first()
+    if choice is None:
+        return {}
+    return {
+        "finished": plan_of_year(by.congress_id, choice.year, choice.term_id),
+        "appraisal": by.congress.appraisals.filter(year=choice.year).first(),
+    }
+
+
 def _facts(request: MemberRequest, meeting: Meeting | None) -> dict[str, object]:
     facts: dict[str, object] = {"meeting": meeting, "others": len(BALLOTS), "voters": len(BALLOTS) + 1}
+    facts |= _finished_year(request.membership)
     poll = poll_of(meeting) if meeting else None
     if meeting is None or poll is None:
         return facts

@@ -12,9 +12,11 @@ CHOSEN = 3
 
 @plays("cycle.commend")
 def choose_outstanding(world: World, todo: OpenTodo) -> None:
-    """The meeting chooses those with the best votes."""
+    """The meeting chooses those whom the appraisal proposes, or else those with the best votes."""
     plan = todo.plan
-    best = Candidates(world.organiser, plan.year, plan.term).shown[:CHOSEN]
+    candidates = Candidates(world.organiser, plan.year, plan.term)
+    proposed = [candidate for candidate in candidates.shown if candidate.mandate.pk in candidates.ticked]
+    best = proposed or candidates.shown[:CHOSEN]
     commend(
         congress=plan.congress,
         year=plan.year,

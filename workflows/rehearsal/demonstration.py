@@ -4,7 +4,7 @@ It is made in parts. Each finds its office in the database, so another process c
 """
 
 from collections.abc import Callable, Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from functools import partial
 from pathlib import Path
@@ -17,7 +17,7 @@ from evaluation.base.roster.queries.people import memberships_of
 from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.plan.states import Process, Stage
-from workflows.rehearsal import departments
+from workflows.rehearsal import departments, last_year
 from workflows.rehearsal.clock import SHANGHAI, made_up_time
 from workflows.rehearsal.duty_year import bring_in_ledger, live_a_year
 from workflows.rehearsal.earlier_reports import bring_in_earlier_reports
@@ -47,6 +47,7 @@ DAYS = {
     SECOND_TOWN: {Stage.RECTIFICATION: (-6, 0), Stage.ARCHIVE: (1, 20), Stage.REPORTING: (1, 20)},
 }
 _WITH_POSTER = {"channels": ["visit", "forum", "web"]}  # so that one opinion can be followed by its look-up code
+_AS_THE_SCHEME = {"demanded": [], "objections": False}  # the county's year ends with its choice
 REVIEW_AGO, PROJECTS_AGO = 100, 12  # days since they were begun
 EVENING = time(20)  # every activity of the day has begun
 
@@ -75,21 +76,28 @@ def demonstrate(out: Path, password: str, today: date, on_progress: OnProgress, 
 
 def parts(today: date, password: str) -> list[Part]:
     """In their order: the county before its towns, and the quickest year before all else."""
-    founding, years = {}, {}
+    years, numbers = {}, {}
     for scheme, code, name, level, stage, ago, until, most in OFFICES:
         days = {key.value: (today + timedelta(a), today + timedelta(b)) for key, (a, b) in DAYS[code].items()}
         parent = "" if code == COUNTY else COUNTY
         rules = _WITH_POSTER if code == SECOND_TOWN else {}
-        office = Office(scheme, code, name, level, _shift(scheme, stage, today, ago), rules, days, parent)
-        begins = _morning(date(today.year, *BEGINS[scheme]) + office.shift)
-        founding[code] = Part("office", office, begins, lambda _world, _on_progress: None)
-        years[code] = Part("year", office, begins, partial(_year, until=until, most=most, password=password))
+        year = numbers[code] = _year_of_meetings(scheme, stage, today - timedelta(days=ago))
+        shift = today - timedelta(days=ago) - _first_day(scheme, stage, year)
+        office = Office(scheme, code, name, level, shift, rules, days, parent)
+        make = partial(_year, year=year, until=until, most=most, password=password)
+        years[code] = Part("year", office, _morning(date(year, *BEGINS[scheme]) + shift), make)
     county, town = years[COUNTY].office, years[FIRST_TOWN].office
     reviewing = Office(departments.SCHEME, county.code, county.name, county.level)
     last_night = datetime.combine(today - timedelta(days=1), EVENING, SHANGHAI)
+    before = numbers[COUNTY] - 1
+    finished = replace(county, shift=timedelta(), days={}, rules=_AS_THE_SCHEME, guests=last_year.GUESTS)
+    august, new_years_eve = _morning(date(before, *BEGINS[county.scheme])), date(before, 12, 31)
     return [
-        founding[COUNTY],
+        Part("office", finished, august, lambda _world, _on_progress: None),
         years[FIRST_TOWN],
+        Part("roster", finished, august, _at_once(last_year.enter_roster)),
+        Part("last duty", finished, datetime.combine(new_years_eve, EVENING, SHANGHAI), _at_once(live_a_year)),
+        Part("last year", finished, august, partial(last_year.play_last_year, year=before)),
         years[COUNTY],
         years[SECOND_TOWN],
         Part("projects", town, _morning(today - timedelta(days=PROJECTS_AGO)), _at_once(choose_projects)),
@@ -119,12 +127,13 @@ def make_part(part: Part, out: Path, password: str, on_progress: OnProgress, sin
         part.make(world, on_progress)
 
 
-def _year(world: World, on_progress: OnProgress, *, until: str, most: int, password: str) -> None:
-    if plan := world.congress.plans.filter(process=Process.CYCLE).first():
+def _year(world: World, on_progress: OnProgress, *, year: int, until: str, most: int, password: str) -> None:
+    if plan := world.congress.plans.filter(process=Process.CYCLE, year=year).first():
         world.plan = plan
     else:
-        bring_in(world, None, None)
-        draw_up(world, (world.clock.today - world.office.shift).year)
+        if not world.congress.deputies.exists():
+            bring_in(world, None, None)
+        draw_up(world, year)
     play(world, on_progress, until=until, most=most)
     if until == CARRY_OUT:
         play(world, on_progress, beside=CARRY_OUT)
@@ -165,10 +174,13 @@ def _morning(day: date) -> datetime:
     return datetime.combine(day, time(9), SHANGHAI)
 
 
-def _shift(scheme: str, stage: str, today: date, ago: int) -> timedelta:
-    """How far the scheme's dates are moved so that `stage` began so many days ago."""
-    first, _last = presets()[scheme].schedule[stage].in_year(today.year)
-    return today - timedelta(days=ago) - first
+def _first_day(scheme: str, stage: str, year: int) -> date:
+    return presets()[scheme].schedule[stage].in_year(year)[0]
+
+
+def _year_of_meetings(scheme: str, stage: str, begun: date) -> int:
+    """Return the year in which the meetings begin, if the scheme's dates are moved so that `stage` has `begun` then."""
+    return (begun + (_first_day(scheme, Stage.MEETING, begun.year) - _first_day(scheme, stage, begun.year))).year
 
 
 def _open_accounts(world: World, password: str) -> None:

@@ -18,6 +18,7 @@ POSTS = {
     "某村村民": "农民",
     "某医院医师": "专业技术人员",
 }
+CHAIR = "县人大常委会主任"
 GROUPS = ("第一代表小组", "第二代表小组", "第三代表小组")
 DEPUTIES_A_GROUP, VOTERS_A_GROUP = 9, 30
 COUNTY_DEPUTIES, MEMBERS, GUESTS = 12, 31, 15
@@ -47,13 +48,14 @@ def respelt(name: str, taken: Sequence[str]) -> str:
 
 
 def _phone(chance: Random) -> str:
-    return "199" + "".join(str(chance.randrange(10)) for _ in range(8))
+    """Return a number with the area code 0000, which no network has."""
+    return "0000" + "".join(str(chance.randrange(10)) for _ in range(8))
 
 
-def county_deputies(chance: Random, _year: int) -> bytes:
-    """City deputies as an office's table: CSV in UTF-8."""
+def county_deputies(chance: Random, year: int, *, size: int = 0, reported: int = 0) -> bytes:
+    """City deputies as an office's table: CSV in UTF-8. The first `reported` of them reported the year before."""
     names = Names(chance)
-    head = ("序号", "姓名", "性别", "代表层级", "政治面貌", "工作单位及职务", "类别", "联系电话")
+    head = ("序号", "姓名", "性别", "代表层级", "政治面貌", "工作单位及职务", "类别", "联系电话", "已述职年度")
     rows = [
         (
             str(number),
@@ -63,24 +65,27 @@ def county_deputies(chance: Random, _year: int) -> bytes:
             chance.choice(("中共党员", "群众")),
             *chance.choice(list(POSTS.items())),
             _phone(chance),
+            str(year - 1) if number <= reported else "",
         )
-        for number in range(1, COUNTY_DEPUTIES + 1)
+        for number in range(1, (size or COUNTY_DEPUTIES) + 1)
     ]
     return _csv(head, rows)
 
 
-def county_attendance(chance: Random, _year: int) -> bytes:
-    """The committee and its guests, who do not vote."""
+def county_attendance(chance: Random, _year: int, *, leaders: Sequence[tuple[str, str]] = ()) -> bytes:
+    """The committee and its guests, who do not vote. `leaders`: the name and post of the members who head the list."""
     names = Names(chance)
-    members = [(str(n), names.new(), "县人大常委会委员", "") for n in range(1, MEMBERS + 1)]
-    guests = [(str(MEMBERS + n), names.new(), "乡镇人大主席", "列席") for n in range(1, GUESTS + 1)]
-    return _csv(("序号", "姓名", "职务", "备注"), [*members, *guests])
+    heads = [(name, post, "") for name, post in leaders]
+    members = [(names.new(), "县人大常委会委员", "") for _ in range(MEMBERS)]
+    guests = [(names.new(), "乡镇人大主席", "列席") for _ in range(GUESTS)]
+    rows = [(str(number), *person) for number, person in enumerate([*heads, *members, *guests], 1)]
+    return _csv(("序号", "姓名", "职务", "备注"), rows)
 
 
 def town_deputies(chance: Random, year: int) -> bytes:
     """Town and district deputies in their groups, the first of each its leader; two thirds reported before."""
     names = Names(chance)
-    head = ("序号", "姓名", "性别", "代表小组", "选区", "代表层级", "小组职务", "手机号码", "已述职年度")
+    head = ("序号", "姓名", "性别", "代表小组", "选区", "代表层级", "小组职务", "联系电话", "已述职年度")
     rows: list[Row] = []
     for group in GROUPS:
         for place in range(DEPUTIES_A_GROUP):

@@ -26,6 +26,6 @@ def tick_and_print(world: World, meeting: "Meeting") -> None:
     reports = handed_in(plan).filter(report__assessment__in=heard).select_related("report__assessment")
     for number, version in enumerate(reports[:EXAMPLES]):
         code, (deeds, shortcomings) = version.report.assessment.code, sentences_in(version.text)
-        texts |= {(code, EXAMPLE): "".join(deeds[-3 - number :][:1]), (code, SHORTCOMING): "".join(shortcomings[:1])}
+        texts |= {(code, EXAMPLE): "".join(deeds[-3 + number :][:1]), (code, SHORTCOMING): "".join(shortcomings[:1])}
     type_substance(plan=plan, meeting=meeting, texts=texts, by=world.organiser)
     print_papers(world, plan, of_meeting(meeting), "comment_outline")

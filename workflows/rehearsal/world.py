@@ -47,7 +47,7 @@ class Office:
     """A made-up congress. `shift` moves its year's dates, so that a demonstration stands where it should today.
 
     `rules`: parameters of the plan that differ from the scheme's. `days`: stages whose days differ.
-    `parent`: the code of the congress above it.
+    `parent`: the code of the congress above it. `guests`: the name and post of those invited to its meetings.
     """
 
     scheme: str
@@ -58,6 +58,7 @@ class Office:
     rules: Mapping[str, Any] = field(default_factory=dict)
     days: Mapping[str, tuple[date, date]] = field(default_factory=dict)
     parent: str = ""
+    guests: Sequence[tuple[str, str]] = ()
 
 
 OFFICES = {
@@ -131,7 +132,7 @@ def create_world(office: Office, clock: Clock, chance: Random, out: Path, passwo
         user_name="何清",
         password=password,
         contact="何清",
-        phone="0300-5550118",
+        phone="0000-5550118",
     )
     organiser = memberships_of(user).get(role=Role.ORGANISER, congress__code=office.code)
     return World(office, clock, chance, out, organiser.congress, organiser)
@@ -159,8 +160,8 @@ def enrol(world: World, deputy: "Deputy", role: Role, **where: Any) -> "Membersh
     return grant_role(user=user, congress=world.congress, role=role, deputy=deputy, by=by, **where)
 
 
-def draw_up(world: World, year: int) -> None:
-    """The plan of the year, from the scheme to its publication."""
+def draw_up(world: World, year: int, *, most: int | None = None) -> None:
+    """The plan of the year, from the scheme to its publication. At `most` so many deputies report."""
     by, late = world.organiser, Mishap.LATE_START in world.mishaps
     if late:
         world.clock.go_to(_late_day(world, year))
@@ -175,7 +176,7 @@ def draw_up(world: World, year: int) -> None:
     if Mishap.RECTIFICATION_NEXT_YEAR in world.mishaps and Stage.RECTIFICATION not in rules_of(plan).stages:
         plan = _with_rectification(world, plan)
     world.clock.work()
-    choose_deputies(plan=plan, mandates=_chosen(world, plan), by=by)
+    choose_deputies(plan=plan, mandates=_chosen(world, plan)[:most], by=by)
     world.clock.work()
     decided_on = schedule_of(plan)[Stage.DEPLOYMENT][0] if late else timezone.localdate()
     record_approval(plan=plan, body=approving_body(plan), decided_on=decided_on, by=by)

@@ -16,6 +16,7 @@ SEES = {
     ("qinghe", Role.ORGANISER): _("A town's clerk, with reports to review and a finished vote on projects."),
     ("yunlan", Role.ORGANISER): _(
         "A county's clerk, with a meeting to hold, a review of departments and its towns' sum."
+        " Here the tour also shows last year's appraisal, outstanding deputies and documents."
     ),
     ("baishi", Role.ORGANISER): _("A town's clerk after the meeting, with results and every stage of rectification."),
     ("qinghe", Role.DEPUTY): _("A group leader, with their own duty report and those of the group."),

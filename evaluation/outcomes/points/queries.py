@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable
 from datetime import date, timedelta
 
-from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Sum
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Sum, Value
 from django.db.models.functions import Round
 from django.urls import reverse
 from django.utils import timezone
@@ -94,11 +94,12 @@ def is_running(job: Job | None) -> bool:
 
 def addresses_of(mandate: Mandate, year: int) -> dict[str, str]:
     """Map the year's fact keys to the URLs where they can be viewed and disputed."""
-    records = Record.objects.filter(held_with(mandate), day__year=year).values_list("pk", "code")
-    attended = Attendance.objects.filter(held_with(mandate), activity__begins_at__year=year)
-    activities = attended.values_list("pk", "activity__code")
-    read = {f"record:{pk}": reverse("record", args=[code]) for pk, code in records}
-    return read | {f"attendance:{pk}": reverse("activity", args=[code]) for pk, code in activities}
+    records = Record.objects.filter(held_with(mandate), day__year=year).order_by()
+    attended = Attendance.objects.filter(held_with(mandate), activity__begins_at__year=year).order_by()
+    rows = records.values_list("pk", "code", Value("record"), Value("record")).union(
+        attended.values_list("pk", "activity__code", Value("attendance"), Value("activity")), all=True
+    )
+    return {f"{kind}:{pk}": reverse(page, args=[code]) for pk, code, kind, page in rows}
 
 
 def quarters_visible_to(by: Membership) -> QuerySet[Quarter]:

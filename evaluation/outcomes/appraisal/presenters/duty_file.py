@@ -27,7 +27,7 @@ from evaluation.outcomes.appraisal.presenters.file_year import FileYear
 from evaluation.outcomes.appraisal.presenters.term_years import TermYears, marginal_years, service_of, years_of
 from evaluation.outcomes.appraisal.queries import rows_visible_to
 from evaluation.outcomes.points.ledger.entries import ROLES
-from evaluation.outcomes.points.ledger.sources import judged, reasons_not_counted
+from evaluation.outcomes.points.ledger.sources import Sources
 from evaluation.outcomes.points.ledger.titles import period_of, subjects_in, unmarked
 from evaluation.outcomes.points.ledger.work import APART, ledger_lines, verified_records
 from evaluation.outcomes.points.models import Entry
@@ -112,9 +112,13 @@ class DutyFile:
         return self._term.reported[self.mandate.pk]
 
     @cached_property
+    def _sources(self) -> Sources:
+        return Sources(self.deputy.congress_id, [self.mandate.pk])
+
+    @cached_property
     def _judged(self) -> list[tuple[Fact, SetAside | None]]:
         records = verified_records(Record.objects.filter(held_with(self.mandate))).order_by("day")
-        return list(judged(self.deputy.congress_id, facts_of(records)))
+        return list(map(self._sources.judge, facts_of(records)))
 
     def _line_of(self, fact: Fact) -> Line | None:
         return self._lines(fact.day.year, fact.kind, fact.item, fact.origin, fact.role)
@@ -181,7 +185,7 @@ class DutyFile:
         marked = Attendance.objects.filter(held_with(self.mandate), activity__state=ActivityState.HELD).filter(
             Q(presence__in=THERE) | Q(presence=Presence.ABSENT)
         )
-        set_aside = reasons_not_counted(self.deputy.congress_id, attended(marked))
+        set_aside = self._sources.reasons_not_counted(attended(marked))
         rows = []
         for pk, begins, kind, title, presence, answer in marked.values_list(
             "pk", "activity__begins_at", "activity__kind", "activity__title", "presence", "answer"

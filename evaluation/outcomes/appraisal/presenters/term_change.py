@@ -97,10 +97,14 @@ class TermChange:
         closed = Q(state=State.CLOSED)
         undecided = Todo.objects.filter(kind=DECIDE.name, congress=self.by.congress_id)
         sizes = _sizes(
-            earlier=self._earlier, unlisted=self._unlisted, lists_undecided=undecided, concerns=self.concerns
+            items=self.items,
+            earlier=self._earlier,
+            unlisted=self._unlisted,
+            lists_undecided=undecided,
+            concerns=self.concerns,
         )
         return {
-            "items": self.items.count() + sizes.pop("earlier") + sizes.pop("unlisted"),
+            "items": sizes.pop("items") + sizes.pop("earlier") + sizes.pop("unlisted"),
             **self.suggestions.aggregate(suggestions=Count("pk", filter=~closed), planned=Count("pk", filter=closed)),
             **sizes,
         }

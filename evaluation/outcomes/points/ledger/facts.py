@@ -102,9 +102,11 @@ def _openings_and_refused(first: date, last: date, mandates: Collection[int]) ->
     records = Record.objects.filter(mandate__in=mandates, day__range=(first, last))
     is_opening, is_refused = Q(item=OPENING_ITEM), Q(state=RecordState.NOT_COUNTED)
     decisions = Decision.objects.filter(record__in=records.filter(is_refused)).exclude(reason="").order_by("pk")
-    reasons = {f"record:{record}": reason for record, reason in decisions.values_list("record", "reason")}
     wanted = records.filter((is_opening & Q(state=RecordState.VERIFIED)) | (~is_opening & is_refused))
+    if not (facts := list(facts_of(wanted.order_by("pk")))):
+        return []
+    reasons = {f"record:{record}": reason for record, reason in decisions.values_list("record", "reason")}
     return [
         (fact, "" if fact.item == OPENING_ITEM else OWN_JOB if reasons.get(fact.key) == Reason.OWN_JOB else REFUSED)
-        for fact in facts_of(wanted.order_by("pk"))
+        for fact in facts
     ]

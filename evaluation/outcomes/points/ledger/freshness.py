@@ -1,9 +1,9 @@
 """Whether anything that points rest on has changed since a year was counted."""
 
-from django.db.models import Q
+from django.db.models import Q, Subquery
 
 from evaluation.base.core.models import AuditEvent
-from evaluation.base.core.pages.per_page import once_per_page
+from evaluation.base.roster.models import Congress
 from evaluation.work.duty.models import DutyYear
 from evaluation.work.duty.queries import SUMS_OF_YEARS
 
@@ -21,11 +21,8 @@ SCORED = Q(*(Q(action__startswith=stage) for stage in STAGES), _connector=Q.OR)
 
 def sources_of(congress_id: int, year: int) -> str:
     """Changes with every logged step of those stages, and with the attendance totals: a check-in is not logged."""
-    attended = DutyYear.objects.filter(congress=congress_id, year=year).aggregate(**SUMS_OF_YEARS)
-    return ":".join(map(str, (_last_step(congress_id), *attended.values())))
-
-
-@once_per_page
-def _last_step(congress_id: int) -> int:
-    steps = AuditEvent.objects.filter(SCORED, congress=congress_id)
-    return steps.order_by("-pk").values_list("pk", flat=True).first() or 0
+    steps = AuditEvent.objects.filter(SCORED, congress=congress_id).order_by("-pk").values("pk")[:1]
+    attended = DutyYear.objects.filter(congress=congress_id, year=year).order_by().values("congress")
+    sums = (Subquery(attended.annotate(total=total).values("total")) for total in SUMS_OF_YEARS.values())
+    figures = Congress.objects.filter(pk=congress_id).values_list(Subquery(steps), *sums).get()
+    return ":".join(str(figure or 0) for figure in figures)

@@ -73,6 +73,12 @@ class Sources:
             fact = replace(fact, amount=carried.quantity, quantity=ceil(carried.quantity))
         return fact, SetAside.REPEATS if carried.quantity == 0 else None
 
+    def reasons_not_counted(self, facts: Iterable[Fact]) -> dict[str, str]:
+        """Return, by their keys, why some of these facts do not count. Without any ledger they are not even read."""
+        if not (self.choices or self._carried):
+            return {}
+        return {fact.key: str(set_aside.label) for fact, set_aside in map(self.judge, facts) if set_aside}
+
     @cached_property
     def _carried(self) -> dict[str, CarriedCount]:
         of_deputies = CarriedCount.objects.filter(row__mandate__deputy__mandates__in=self._mandates)
@@ -93,15 +99,11 @@ def _set_aside_by(choice: SourceChoice, fact: Fact) -> SetAside | None:
     return None if choice.claims.get(fact.key) else SetAside.LEDGER_COUNTS
 
 
-def judged(congress_id: int, facts: Iterable[Fact]) -> Iterator[tuple[Fact, SetAside | None]]:
-    """Yield each fact as it counts, with the reason if it does not count."""
-    if facts := list(facts):
-        yield from map(Sources(congress_id, {fact.mandate_id for fact in facts}).judge, facts)
-
-
 def counted(congress: Congress, facts: Iterable[Fact]) -> Iterator[Fact]:
     """Yield those of these facts that count."""
-    return (fact for fact, set_aside in judged(congress.pk, facts) if not set_aside)
+    if facts := list(facts):
+        sources = Sources(congress.pk, {fact.mandate_id for fact in facts})
+        yield from (fact for fact, set_aside in map(sources.judge, facts) if not set_aside)
 
 
 def noting_ledgers(mandates: QuerySet[Mandate], congress_id: int) -> QuerySet[Mandate]:
@@ -117,4 +119,5 @@ def counted_of(mandate: Mandate, congress: Congress, facts: Iterable[Fact]) -> I
 
 def reasons_not_counted(congress_id: int, facts: Iterable[Fact]) -> dict[str, str]:
     """Return, by their keys, why some of these facts do not count."""
-    return {fact.key: str(set_aside.label) for fact, set_aside in judged(congress_id, facts) if set_aside}
+    facts = list(facts)
+    return Sources(congress_id, {fact.mandate_id for fact in facts}).reasons_not_counted(facts) if facts else {}

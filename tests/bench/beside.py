@@ -1,7 +1,7 @@
 """The city's pages in this code ÷ in an earlier commit, by processor time. The two take turns page by page.
 
-    python -m tests.bench.beside 4cd0355c        # the home page and the year of a city, a county and a town
-    python -m tests.bench.beside 4cd0355c all    # every page that both have
+    python -m tests.bench.beside a94b9194        # home pages, years, and a town's save of 300 opinions
+    python -m tests.bench.beside a94b9194 all    # every page that both have
 
 Each code runs in a process of its own, on a city of its own. DATABASE_URL and EARLIER_DATABASE_URL name two
 databases on this machine in which the cities are kept for the next run.
@@ -16,23 +16,30 @@ import tempfile
 from collections.abc import Callable
 from contextlib import ExitStack
 from functools import partial
+from itertools import cycle
 from pathlib import Path
 from typing import Any
 
+from django.apps import apps
+from django.db import transaction
+from django.test import Client
 from django.urls import resolve, reverse
+from django.utils import timezone
 
 # this file also runs in the earlier code: it imports only what that has too
 from tests.bench.pages import ROUNDS, age_database, milliseconds_of, set_up
 from tests.throwaway import Postgres
 
+OPINIONS = 300
+
 
 def _visits(*, every: bool) -> dict[str, Callable[[], Any]]:
     """By a name that is the same in both cities, whose addresses differ."""
-    from evaluation.base.roster.models import Congress, Membership  # noqa: PLC0415 - after django.setup()
-    from tests.large import BELOW, add_other_work, make_city, pages_of_city  # noqa: PLC0415
+    from tests.large import BELOW, add_other_work, make_city, pages_of_city  # noqa: PLC0415 - after django.setup()
     from tests.people import sign_in  # noqa: PLC0415
 
-    if not Congress.objects.exists():
+    memberships = apps.get_model("roster.Membership").objects
+    if not memberships.exists():
         make_city()
         add_other_work()
         age_database()
@@ -42,11 +49,32 @@ def _visits(*, every: bool) -> dict[str, Callable[[], Any]]:
         path, mark, query = address.partition("?")
         visits[f"{congress} {role} {resolve(path).view_name}{mark}{query}"] = visit
     for congress in ("city", *BELOW):
-        browser = sign_in(Membership.objects.get(congress__code=congress, role="organiser"))
+        browser = sign_in(memberships.get(congress__code=congress, role="organiser"))
         for name, address in (("my_todos", "/"), ("year_of", browser.get(reverse("year"))["Location"])):
             assert browser.get(address).status_code == 200
             visits[f"{congress} organiser {name}"] = partial(browser.get, address)
+    visits[f"{congress} organiser saves {OPINIONS} opinions"] = _saving_opinions(browser, congress)
     return visits
+
+
+def _saving_opinions(browser: Client, congress: str) -> Callable[[], None]:
+    """Paste new opinions about the deputies of this year's plan, and take the save back."""
+    plan = apps.get_model("plan.Plan").objects.filter(congress__code=congress).latest("year")
+    names = cycle([about.subject.name for about in plan.assessments.all()])
+    pasted = {"day": timezone.localdate().isoformat(), "channel": "visit"}
+    for number in range(OPINIONS):
+        row = {"about": next(names), "text": f"第{number}号路灯坏了很久没有人修", "nature": "问题"}
+        pasted |= {f"new{number}-{name}": typed for name, typed in row.items()}
+    opinions = apps.get_model("opinion.Opinion").objects.filter(assessment__plan=plan)
+    before = opinions.count()
+
+    def save() -> None:
+        with transaction.atomic():
+            browser.post(reverse("opinion_sheet", args=[plan.code]), pasted)
+            assert opinions.count() == before + OPINIONS
+            transaction.set_rollback(True)
+
+    return save
 
 
 def _serve(folder: str, *wanted: str) -> None:

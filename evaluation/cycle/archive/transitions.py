@@ -6,6 +6,7 @@ from typing import Any
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.transitions import NOBODY, Condition, Transition
 from evaluation.base.core.undoing.way_back import NO_CHANGE, REPEAT, Correction, Ground, Irreversible
 from evaluation.base.roster.models import Congress, Membership
@@ -37,6 +38,7 @@ of_year = partial(Transition, rows=plans, who=staff(Role.ORGANISER))
 of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 
 
+@once_per_page
 def with_own_untold(by: Membership) -> Q:
     """Sealing would end a colleague's chance to tell them, and a report would name what they may not read."""
     return Q(pk__in=holding_own_untold(by))

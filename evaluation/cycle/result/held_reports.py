@@ -5,6 +5,7 @@ from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery, Value
 from django.db.models.functions import Coalesce
+from django.db.models.lookups import IsNull
 
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.seats.reported import Origin, Outcome, Report, ReportSource
@@ -22,7 +23,9 @@ _LONG_TEXTS = ("result__rule_text", "result__warnings", "result__feedback_text")
 
 def held_reports() -> QuerySet[Any]:
     """Return the assessments of those who have reported: their meeting is over or counted, or their plan has ended."""
-    is_heard = has_reported() | Exists(_on_agenda().filter(meeting__state=MeetingState.CLOSED))
+    # not `Exists`, for which PostgreSQL would read the agendas of the whole city
+    closed_meeting = Subquery(_on_agenda().filter(meeting__state=MeetingState.CLOSED).order_by().values("meeting")[:1])
+    is_heard = has_reported() | Q(IsNull(closed_meeting, rhs=False))
     has_ended = Q(plan__state__in=(PlanState.SEALED, PlanState.FINISHED))
     heard = Assessment.objects.filter(has_ended | Q(is_heard, plan__state=PlanState.RUNNING))
     took_part = Q(participation=Participation.ACTIVE) | Q(result__isnull=False)

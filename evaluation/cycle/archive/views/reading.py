@@ -16,7 +16,7 @@ from documents.papers import NAMES
 from documents.vocabulary import NAME_OF_PAPER, reword
 from evaluation.base.core.lists.long_exports import leave_to_worker
 from evaluation.base.core.tables import as_excel, render_list, rows_as_excel
-from evaluation.base.core.transitions import allowed
+from evaluation.base.core.transitions import allowed_among
 from evaluation.base.core.views import only_for
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.requests import MemberRequest
@@ -77,7 +77,8 @@ def archive(request: MemberRequest, code: str) -> HttpResponse:
 
 def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[str, object]:
     """What the page of a year shows; `sent` holds a form that comes back."""
-    job, organises = last_job(plan), allowed(request.membership, FILE_PAPER, plan)
+    possible = allowed_among(request.membership, (FILE_PAPER, SEAL, REPORT), plan)
+    job, organises = last_job(plan), FILE_PAPER in possible
     bundles = list(plan.bundles.select_related("corrects", "sealed_by__user"))
     upward = UpwardReport.objects.filter(plan=plan).select_related("by__user").first()
     pending = pending_papers(plan) if bundles else []
@@ -103,8 +104,8 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "destruction": DestructionForm(plan=plan, by=request.membership, auto_id="destroy_%s"),
         "destroyed": _destroyed(plan),
         "organises": organises,
-        "seals": allowed(request.membership, SEAL, plan),
-        "reports": allowed(request.membership, REPORT, plan),
+        "seals": SEAL in possible,
+        "reports": REPORT in possible,
         **sent,
     }
 

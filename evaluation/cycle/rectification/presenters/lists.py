@@ -7,7 +7,7 @@ from django.utils.translation import pgettext
 
 from documents.statements.problems import ProblemCounts
 from evaluation.base.core.models import Todo
-from evaluation.base.core.transitions import allowed, may_record
+from evaluation.base.core.transitions import Transition, allowed, allowed_among, may_record
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import SUBJECT_ROLES, Role
 from evaluation.cycle.opinion.outstanding import outstanding
@@ -97,8 +97,12 @@ class ListPage:
         return self.reader.role in SUBJECT_ROLES and own_told(self.reader).filter(assessment=self.assessment).exists()
 
     @cached_property
+    def _possible(self) -> list[Transition[Assessment]]:
+        return allowed_among(self.reader, (DECIDE, CLOSE_LIST, ADD), self.assessment)
+
+    @property
     def decides(self) -> bool:
-        return self.reader.role not in SUBJECT_ROLES and allowed(self.reader, DECIDE, self.assessment)
+        return self.reader.role not in SUBJECT_ROLES and DECIDE in self._possible
 
     @cached_property
     def to_decide(self) -> list[Item | Candidate]:
@@ -145,7 +149,9 @@ class ListPage:
 
     @cached_property
     def to_word(self) -> list[Item]:
-        return [item for item in self.account.to_word if allowed(self.reader, CORRECT, item)]
+        stale = self.account.to_word
+        correctable = CORRECT.open_to(self.reader).filter(pk__in=[item.pk for item in stale]) if stale else ()
+        return [item for item in stale if item in correctable]
 
     @property
     def figures(self) -> list[dict[str, object]]:
@@ -160,7 +166,7 @@ class ListPage:
 
     @cached_property
     def signs(self) -> bool:
-        return allowed(self.reader, CLOSE_LIST, self.assessment)
+        return CLOSE_LIST in self._possible
 
     @cached_property
     def outstanding(self) -> list[str]:
@@ -170,7 +176,7 @@ class ListPage:
     @cached_property
     def may_add(self) -> bool:
         """Whether this user may add a problem to the list."""
-        return self.closing is None and allowed(self.reader, ADD, self.assessment)
+        return self.closing is None and ADD in self._possible
 
     @cached_property
     def records(self) -> bool:

@@ -36,6 +36,7 @@ from evaluation.outcomes.points.terms import months_served
 from evaluation.work.duty.kinds import OPENING_ITEM
 from evaluation.work.duty.models import Record
 
+Progress = Callable[[int, int], object]  # is told how many deputies are counted, and of how many
 AT_ONCE = 200  # deputies in one transaction
 WHILE_WAITING = 600  # deputies; any county
 MOST_NAMED = 5
@@ -79,13 +80,20 @@ def _counting_table(congress: Congress, year: int) -> PointsTable | None:
     return known or tables.create(state=unlisted, year=year, data=table_data(TOTALS_ALONE))
 
 
-def count_year(congress: Congress, year: int, progress: Callable[[int, int], object] = lambda _done, _of: None) -> int:
+def _silently(_done: int, _of: int) -> None:
+    pass
+
+
+def count_year(congress: Congress, year: int, progress: Progress = _silently) -> int:
     """Bring the ledger of a year up to date; return how many entries were added. Without a table, only totals do."""
     table = _counting_table(congress, year)
-    if table is None:
-        return 0
+    return _count_all(congress, year, table, sources_of(congress.pk, year), progress) if table else 0
+
+
+def _count_all(congress: Congress, year: int, table: PointsTable, sources: str, progress: Progress = _silently) -> int:
+    """Count everybody's year. `sources` must have been read before, so that a change meanwhile is noticed."""
     everybody, not_held = _held_and_not(congress, year)
-    began = {"counted_at": timezone.now(), "sources": sources_of(congress.pk, year)}
+    began = {"counted_at": timezone.now(), "sources": sources}
     added, asking = _clear(congress, year, table, not_held), set[int]()
     for start in range(0, len(everybody), AT_ONCE):
         with transaction.atomic():
@@ -135,7 +143,8 @@ class Counted(NamedTuple):
 def bring_up_to_date(congress: Congress, year: int, mandate: int | None = None) -> Counted:
     """Before points are shown: count again if their sources have changed, for one `mandate` or for all."""
     last = YearCount.objects.filter(congress=congress, year=year).first()
-    if last and last.sources == sources_of(congress.pk, year):
+    sources = sources_of(congress.pk, year)
+    if last and last.sources == sources:
         return Counted(last.counted_at)
     if last is None and not counts_quickly(congress, year):
         return Counted(None)  # counted by an earlier release: nothing is known until the night
@@ -146,7 +155,7 @@ def bring_up_to_date(congress: Congress, year: int, mandate: int | None = None) 
         with transaction.atomic():
             _count(congress, year, table, [mandate])
     elif counts_quickly(congress, year):
-        count_year(congress, year)
+        _count_all(congress, year, table, sources)
     else:
         if not is_running(last_job(congress)):
             key = f"points:behind:{congress.pk}:{year}:{timezone.now():%Y%m%d%H}"  # a long count, at most hourly

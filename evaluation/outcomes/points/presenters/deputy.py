@@ -28,7 +28,6 @@ from evaluation.outcomes.points.rules import BASE, OPENING, TOTALS_ALONE, ZERO, 
 from evaluation.outcomes.points.wording import LIMITS, number, with_quantity, words_of
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.models import DutyYear, Record
-from evaluation.work.duty.records.adding import automatic_titles
 from evaluation.work.duty.states import Origin
 
 MOST_ENTRIES = 12  # lines with more entries start collapsed
@@ -206,10 +205,18 @@ class DeputyPage:
             if (day or entry.points or entry.line == BASE.code) and balances.get(entry.key) != ZERO:
                 yield entry
 
+    @cached_property
+    def _records(self) -> list[Any]:
+        """The deputy's automatic records, and this year's rows of a ledger."""
+        wanted = Q(origin=Origin.SYSTEM) | Q(origin=Origin.LEDGER, day__year=self.year)
+        records = Record.objects.filter(held_with(self.mandate), wanted)
+        return list(records.values_list("pk", "origin", "title", "checked_points", named=True))
+
     def _by_line(self) -> dict[str, list[Entry]]:
         """Return the entries under each line's code."""
         entries: dict[str, list[Entry]] = {}
-        titles = automatic_titles(self.mandate)  # the ledger keeps a title that has since become confidential
+        # an entry keeps a title that may since have become confidential
+        titles = {f"record:{row.pk}": row.title for row in self._records if row.origin == Origin.SYSTEM}
         several = {(entry.key, entry.line): entry.quantity for entry in self._done.entries if entry.quantity > 1}
         of_table = {line.code: line for line in (self.rules or TOTALS_ALONE).lines}
         for entry in sorted(self._entries(), key=lambda entry: (entry.day, entry.pk)):
@@ -224,10 +231,12 @@ class DeputyPage:
     def headings(self) -> Iterator[tuple[str, str, list[LineOfYear]]]:
         """Yield each heading with its total and the lines that have entries. Lines from earlier tables come last."""
         entries, links = self._by_line(), self.links
-        records = Record.objects.filter(held_with(self.mandate), day__year=self.year, origin=Origin.LEDGER)
-        rows = list(records.values_list("pk", "title", "checked_points")) if entries else []
-        of_ledger = {f"record:{pk}": title for pk, title, _score in rows}
-        checked = {f"record:{pk}" for pk, _title, score in rows if score is not None}
+        of_ledger = {f"record:{row.pk}": row.title for row in self._records if row.origin == Origin.LEDGER}
+        checked = {
+            f"record:{row.pk}"
+            for row in self._records
+            if row.origin == Origin.LEDGER and row.checked_points is not None
+        }
         rules = (
             {line.code: words_of(line) for heading in self.rules.headings for line in heading.lines}
             if self.rules

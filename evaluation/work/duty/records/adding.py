@@ -5,7 +5,6 @@ from datetime import date
 from typing import NamedTuple
 
 from evaluation.base.roster.models import Congress, Mandate
-from evaluation.base.roster.seats.levels import held_with
 from evaluation.work.duty.models import Month, Record
 from evaluation.work.duty.records.mandates import mandate_on
 from evaluation.work.duty.states import Origin, RecordState
@@ -79,9 +78,3 @@ def take_back(sources: Iterable[str]) -> None:
 def retitle(sources: Iterable[str], title: str) -> None:
     """Rename the records with these source keys, for example when a suggestion becomes confidential."""
     Record.objects.filter(source__in=list(sources)).update(title=title[:120])
-
-
-def automatic_titles(mandate: Mandate) -> dict[str, str]:
-    """Fact key → today's title of each automatic record. Show it in place of a copy that can no longer change."""
-    rows = Record.objects.filter(held_with(mandate), origin=Origin.SYSTEM).values_list("pk", "title")
-    return {f"record:{pk}": title for pk, title in rows}

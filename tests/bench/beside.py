@@ -89,9 +89,10 @@ def _serve(folder: str, *wanted: str) -> None:
 
 def _start(stack: ExitStack, source: Path, variable: str, wanted: tuple[str, ...]) -> subprocess.Popen[str]:
     database = os.environ.get(variable) or stack.enter_context(Postgres(durable=False)).url()
-    command = [sys.executable, "-P", __file__, "--serve", stack.enter_context(tempfile.TemporaryDirectory()), *wanted]
+    subprocess.run(["make", "-s", "setup"], cwd=source, check=True)  # each commit has libraries of its own
+    python = source / ".venv/bin/python"
+    command = [python, "-P", __file__, "--serve", stack.enter_context(tempfile.TemporaryDirectory()), *wanted]
     environment, pipe = os.environ | {"PYTHONPATH": str(source), "DATABASE_URL": database}, subprocess.PIPE
-    subprocess.run([sys.executable, "-m", "config.catalogues"], cwd=source, env=environment, check=True)
     return stack.enter_context(
         subprocess.Popen(command, cwd=source, env=environment, stdin=pipe, stdout=pipe, text=True)
     )

@@ -292,6 +292,12 @@ def _measures(desk, person, page):
             yield note(problem, has_measure=True)
 
 
+@answers(r"row.*-reason", "decide_problems")
+def _problems_of_a_leaver(desk, person, page):
+    for name in page.fields(r"row.*-reason"):
+        page.fill(name, "代表已辞职，转镇政府办理")
+
+
 @answers(r"new\d+-problem", "measures_sheet")
 def _problem_of_a_poor_result(desk, person, page):
     for name in re.findall(r"请在空行中填写：(.+?)。", page.words):

@@ -71,7 +71,10 @@ def only_wanted_work(desk, person, home):
     if desk.story.objections == "no":
         expect("确认结果或提出异议" not in home.words, "a reply is asked for that the scheme does not want")
     for code, turn in desk.turns.items():
-        is_asked = not turn.takes_part and any(code in address for address in home.links())
+        asked = {route_of(address) for address in home.links() if code in address}
+        if turn.problems and not turn.deputy.is_seated:  # the year's report still counts them
+            asked.discard("decide_problems")
+        is_asked = asked and not turn.takes_part
         expect(not is_asked, "work is asked for a deputy who takes no part", repr(turn.deputy))
 
 
@@ -121,6 +124,7 @@ def _opinions(desk, page):
     for turn, row in _lines_of(desk, page).items():
         if "意见" in row:
             said = [remark for remark in (*turn.remarks, *turn.brought) if not remark.is_own]
+            said += [remark for about, remark in desk.unread if about is turn]  # those that wait are counted too
             _same("opinions on the year's page", int(words_of(row["意见"]).split()[0]), len(said))
 
 
@@ -178,7 +182,11 @@ def _report_upward(desk, page):
     if collected := re.search(r"收集(?:选民)?意见(\d+)条", text):
         cells = [re.findall(r"\d+", words_of(row["意见"])) for row in _lines_of(desk, page).values() if "意见" in row]
         on_the_page = [sum(int(numbers[place]) for numbers in cells) for place in (0, -1)]  # all, and those collected
-        expect(not cells or int(collected[1]) in on_the_page, "the report upward and the year count other opinions")
+        absent = [turn for turn in desk.year.turns if not turn.takes_part]  # they have no row
+        apart = sum(len(turn.remarks) for turn in absent) + sum(turn in absent for turn, _remark in desk.unread)
+        expect(
+            not cells or int(collected[1]) - apart in on_the_page, "the report upward and the year count other opinions"
+        )
     if heard := re.search(r"累计已有(\d+)名", text):
         seated = [deputy for deputy in office.deputies if deputy.is_seated]
         _same("coverage in the report upward", int(heard[1]), sum(office.times_heard(deputy) > 0 for deputy in seated))

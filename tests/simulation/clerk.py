@@ -30,6 +30,7 @@ DAYS = {
     "record_held_meeting": "meeting",
     "telling_sheet": "told",
     "measures_sheet": "measures",
+    "decide_problems": "measures",
     "progress_sheet": "measures",
     "report_upward": "measures",
     "seal_bundle": "measures",

@@ -27,6 +27,8 @@ FOUND = {  # stories of faults that drawn offices have met
     "deferral=yes",
     "a county's scheme": "evaluators=committee,announce=on_the_spot,feedback=no,demanded=none,accounts=yes,"
     "commends=yes,other_level=outlasts",
+    "the only problem is about somebody who resigns": "opinions=poster,rectification=yes,resignation=before_meeting,"
+    "reviewed_by=person,peers_review=yes,accounts=yes,ballot=score,deputies=6,voters=6,luck=98",
     "a feedback is taken back": "objections=five_days,start=late,slip=feedback_taken_back",
 }
 pytestmark = pytest.mark.once

@@ -94,6 +94,7 @@ def test_every_to_do_about_a_deputy_is_tried() -> None:
     assert asked - of_account - {"rectification.word_items"} == DEEDS.keys() | {
         "rectification.list_problems",
         "rectification.end_items",
+        "rectification.decide_for_leaver",
         "outcome.read_remarks",
         "outcome.hand_over",
     }

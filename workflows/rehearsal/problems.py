@@ -13,7 +13,7 @@ from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.opinion.actions import make_poster, post_opinion
 from evaluation.cycle.opinion.queries import last_look_up_day, opinions
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.plan.states import Participation, Stage
+from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.rectification.actions.alerts import confirm_resolved
 from evaluation.cycle.rectification.actions.deciding import approve_item, decide_problem
@@ -103,20 +103,19 @@ def plan_items(world: World, todo: OpenTodo) -> None:
         )
 
 
+@plays("rectification.decide_for_leaver")
+def decide_for_leaver(world: World, todo: OpenTodo) -> None:
+    """The problems of a deputy who left the round cannot become items, so the office says what became of each."""
+    about = todo.of_one
+    for raised in account_of(about).undecided:
+        problem = _worded(world, raised)
+        decide_problem(assessment=about, raised=raised.origin, problem=problem, reason=_HAS_LEFT, by=world.organiser)
+
+
 @plays("rectification.decide_problems")
 def decide_problems(world: World, todo: OpenTodo) -> None:
-    """The office waits for the deputy's proposals, and lists what they leave out.
-
-    The problems of a deputy who left the round cannot become items, so the office says what became of each.
-    """
+    """The office waits for the deputy's proposals, and lists what they leave out."""
     about = todo.of_one
-    if about.participation != Participation.ACTIVE:
-        for raised in account_of(about).undecided:
-            problem = _worded(world, raised)
-            decide_problem(
-                assessment=about, raised=raised.origin, problem=problem, reason=_HAS_LEFT, by=world.organiser
-            )
-        return
     if about.mandate and not about.items.exists() and not about.subject.has_left():
         plan_items(world, todo)
     for raised in account_of(about).undecided:

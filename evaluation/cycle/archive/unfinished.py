@@ -161,8 +161,9 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
 def _left_undecided(plan: Plan) -> list[str]:
     """Return a line about the problems of those whose mandate has ended, or none."""
     names = dict(plan.assessments.filter(participation=Participation.WITHDRAWN).values_list("pk", subject_name()))
-    asked = [names[todo.subject_id] for todo in wanted(Assessment, names) if todo.kind == rectification.DECIDE.name]
-    return [_line(rectification.DECIDE.title, dict.fromkeys(asked))] if asked else []
+    kind = rectification.DECIDE_FOR_LEAVER
+    asked = [names[todo.subject_id] for todo in wanted(Assessment, names) if todo.kind == kind.name]
+    return [_line(kind.title, dict.fromkeys(asked))] if asked else []
 
 
 def _unread_remarks(plan: Plan) -> list[str]:

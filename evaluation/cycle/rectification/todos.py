@@ -77,6 +77,12 @@ DECIDE = Kind(
     "decide_problems",
     ("rectification.add_item", "rectification.decide_problem"),
 )
+DECIDE_FOR_LEAVER = Kind(
+    "rectification.decide_for_leaver",
+    _("Mandate ended: say what became of the problems that were raised"),
+    "decide_problems",
+    ("rectification.decide_problem",),
+)
 APPROVE = Kind(
     "rectification.approve_items",
     _("Approve the proposed items and deadlines"),
@@ -95,7 +101,7 @@ RULE = Kind(
     "list_of_items",
     ("rectification.accept_dispute", "rectification.uphold_item"),
 )
-KINDS = (LIST, PLAN, CARRY_OUT, SIGN_OFF, END, CLOSE, DECIDE, APPROVE, WORD, RULE)
+KINDS = (LIST, PLAN, CARRY_OUT, SIGN_OFF, END, CLOSE, DECIDE, DECIDE_FOR_LEAVER, APPROVE, WORD, RULE)
 _AFTER_THE_MEASURES = (CARRY_OUT.name, END.name)
 
 
@@ -130,7 +136,7 @@ def _of_account(about: Assessment, account: Account, *, has_left: bool) -> Itera
     if account.undecided and may_list:
         yield ask_office(DECIDE, about, _due_for(about, account, account.undecided))
     elif account.undecided and _is_cut_short(about):
-        yield ask_office(DECIDE, about, None)
+        yield ask_office(DECIDE_FOR_LEAVER, about, None)
     if account.proposals and not has_left:
         yield ask_office(APPROVE, about, None)
     if any(about.plan.state == PlanState.RUNNING or item.state not in DONE for item in account.to_word):

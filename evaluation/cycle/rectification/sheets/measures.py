@@ -35,7 +35,7 @@ from evaluation.cycle.plan.queries import assessments, due_on, is_unrated, liste
 from evaluation.cycle.plan.recording import recorder
 from evaluation.cycle.plan.sheets.cells import DayCell, DeadlineCell, SubjectCell, TextCell
 from evaluation.cycle.plan.sheets.forms import SheetRow
-from evaluation.cycle.plan.states import Participation, PlanState, Source, Stage
+from evaluation.cycle.plan.states import PlanState, Source, Stage
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.actions.deciding import LONGEST_PROBLEM, approve_item, decide_problem, unlist_item
 from evaluation.cycle.rectification.actions.items import plan_item
@@ -52,7 +52,7 @@ from evaluation.cycle.rectification.sheets.closing import ClosingSheet
 from evaluation.cycle.rectification.sheets.headings import DEADLINE, MEASURE, PROBLEM, RESPONSIBLE
 from evaluation.cycle.rectification.signers import OFFICE
 from evaluation.cycle.rectification.states import ItemSource, ItemState
-from evaluation.cycle.rectification.todos import DECIDE, LIST
+from evaluation.cycle.rectification.todos import LIST
 from evaluation.cycle.rectification.transitions import ADD, PLAN, REOPEN_LIST
 from evaluation.cycle.result.raised.gathering import count_waiting
 from evaluation.cycle.result.work_deadline import limit_ends
@@ -428,13 +428,6 @@ class MeasuresSheet(ClosingSheet):
         asked = Todo.objects.filter(kind=LIST.name, period=period_of(self.plan)).values_list("subject_id", flat=True)
         owing = set(asked) - with_row
         return join_words(about.subject.name for about in self.open_lists if about.pk in owing)
-
-    @property
-    def left_undecided(self) -> list[Assessment]:
-        """Those who have left the round, and so have no rows here, although problems of theirs await a decision."""
-        asked = Todo.objects.filter(kind=DECIDE.name, period=period_of(self.plan)).values("subject_id")
-        left = self.plan.assessments.filter(pk__in=asked, participation=Participation.WITHDRAWN)
-        return list(left.filter(recorder(self.request.membership)).select_related("mandate__deputy"))
 
     def _usual_deadline(self) -> date | None:
         """That of most of this year's measures; before any, the stage's last day if it is for the work itself.

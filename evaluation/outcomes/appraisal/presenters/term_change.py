@@ -32,7 +32,7 @@ from evaluation.cycle.rectification.queries import (
 )
 from evaluation.cycle.rectification.queries import visible_to as items_visible_to
 from evaluation.cycle.rectification.states import DisputeState
-from evaluation.cycle.rectification.todos import DECIDE, LIST, PLAN
+from evaluation.cycle.rectification.todos import DECIDE, DECIDE_FOR_LEAVER, LIST, PLAN
 from evaluation.cycle.rectification.transitions import decidable
 from evaluation.outcomes.appraisal.presenters.file_year import put_off_in_words
 from evaluation.outcomes.appraisal.queries import without_mandate
@@ -95,7 +95,7 @@ class TermChange:
     @cached_property
     def counts(self) -> dict[str, int]:
         closed = Q(state=State.CLOSED)
-        undecided = Todo.objects.filter(kind=DECIDE.name, congress=self.by.congress_id)
+        undecided = Todo.objects.filter(kind__in=(DECIDE.name, DECIDE_FOR_LEAVER.name), congress=self.by.congress_id)
         sizes = _sizes(
             items=self.items,
             earlier=self._earlier,

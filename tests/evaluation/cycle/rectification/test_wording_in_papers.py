@@ -190,11 +190,11 @@ def test_what_is_counted_of_a_deputy_who_left_the_list_can_be_found(assessment, 
     is_counted = participation == "withdrawn"  # the opinions about the others are carried to a later year
     assert (f"问题总数中另有2项未列入本表：{other.subject.name}2项。" in annex) == is_counted
     assert presidium_report(assessment.plan).problems == (5 if is_counted else 3)
-    assert [todo.kind for todo in wanted(Assessment, [other.pk])] == ["rectification.decide_problems"] * is_counted
+    assert [todo.kind for todo in wanted(Assessment, [other.pk])] == ["rectification.decide_for_leaver"] * is_counted
     assert any(other.subject.name in line for line in unfinished(assessment.plan).going_on)
     refresh(Assessment, [other.pk])
     office, address = sign_in(people.insider), reverse("decide_problems", args=[other.code])
-    assert (address in office.get(reverse("measures_sheet", args=[other.plan.code])).text) == is_counted
+    assert (address in office.get("/").text) == is_counted
     page = office.get(address)
     assert "不能列入整改" in page.text or not is_counted
     (summary,) = (entry for entry in entries(assessment.plan) if entry.key == f"opinion_summary-{other.code}")
@@ -205,7 +205,7 @@ def test_what_is_counted_of_a_deputy_who_left_the_list_can_be_found(assessment, 
 def test_nobody_is_asked_about_a_leaver_s_problems_where_no_list_is_kept(assessment, five, rectification):
     plan = assessment.plan
     Assessment.objects.filter(pk=assessment.pk).update(participation="withdrawn")
-    assert [todo.kind for todo in wanted(Assessment, [assessment.pk])] == ["rectification.decide_problems"]
+    assert [todo.kind for todo in wanted(Assessment, [assessment.pk])] == ["rectification.decide_for_leaver"]
     if rectification == "left out":
         write_steps(plan)
         plan.steps.filter(stage="rectification").delete()

@@ -71,6 +71,7 @@ def test_each_paper_is_worded_for_its_scheme() -> None:
         "zero_report",
         "comment_summary",
         "opinion_summary",
+        "run_off_ballot",
     }
     for kind in set(PAPERS) - {"name_cards", "name_plates", *bare_forms}:
         county = sample(kind, "county")

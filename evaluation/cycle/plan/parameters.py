@@ -510,7 +510,7 @@ class Rules:
         Kind.TEXT,
         Section.AFTER,
         _("Time allowed to finish rectifying"),
-        _("As in “反馈后3个月内” or “会后60日内”. Counted for each deputy, in place of the stage's last day."),
+        _("As in “会后60日内” or “会后3个月内”. Counted for each deputy, in place of the stage's last day."),
         default="",
         optional=True,
         stage=Stage.RECTIFICATION,

@@ -7,8 +7,8 @@ from tests.simulation.page import Page, expect, route_of, words_of
 
 WORDS = {
     "opinions": "征求意见|征集|海报",
-    "feedback": "反馈|异议",
-    "rectification": "整改|销号",
+    "feedback": "反馈|(?<!群众有)(?<!网上提出)异议",
+    "rectification": "整改|销号|群众有异议|网上提出异议",  # a voter's dispute has the same word as a deputy's objection
 }
 # Amending the plan dates a stage to add it.
 SWITCHES = "//*[@id='fields-stages'] | //form[.//*[@id='fields-stages']]//table"

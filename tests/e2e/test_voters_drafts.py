@@ -9,7 +9,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 def test_a_voters_draft_ends_ten_minutes_after_the_last_typing(phone, people):
     address = f"/meet/{make_station(people.insider, people.deputy_mandate).code}/"
-    voter = phone()
+    voter = phone(first_visit=True)  # a profile keeps its clock, so no other test may get this one
     page = voter.page
     page.clock.install()
     voter.opens(address)

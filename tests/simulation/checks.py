@@ -112,7 +112,8 @@ def _who_is_late(desk, page):
     owing = set()
     if desk.office.open_measures:
         overdue = desk.clerk.opens("/rectification/?show=overdue").words
-        owing = {turn for turn in desk.year.active if any(each.text in overdue for each in turn.problems)}
+        listed = desk.office.listed_problems
+        owing = {turn for turn in desk.year.active if any(each.text in overdue for each in listed(turn))}
     expect(owing <= set(marked), "a measure is overdue, and its deputy is not late on the year's page")
     for turn in set(marked) - owing:
         has_work = not turn.has_reported or not turn.is_reviewed or not all(each.has_measure for each in turn.problems)

@@ -230,10 +230,13 @@ class Office:
         return bool(named) and all(each.has_measure and not self.may_finish(each) for each in named)
 
     def raised(self, turn):
-        """Return how many problems the turn has: its own, and last year's whose measures were still open."""
+        return len(self.listed_problems(turn))
+
+    def listed_problems(self, turn):
+        """Return the turn's own problems, and last year's whose measures were still open."""
         before = None if self.is_first_year else self.years[0].turn_of(turn.deputy)
         carried = [problem for problem in before.problems if problem in self.year.left_open] if before else []
-        return len(turn.problems) + len(carried)
+        return [*turn.problems, *carried]
 
     def may_finish(self, problem):
         """Return whether the measure gets carried out at all."""

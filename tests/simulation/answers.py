@@ -294,8 +294,9 @@ def _measures(desk, person, page):
 
 @answers(r"row.*-reason", "decide_problems")
 def _problems_of_a_leaver(desk, person, page):
-    for name in page.fields(r"row.*-reason"):
-        page.fill(name, "代表已辞职，转镇政府办理")
+    if not desk.turns[page.address.split("/")[3]].takes_part:
+        for name in page.fields(r"row.*-reason"):
+            page.fill(name, "代表已辞职，转镇政府办理")
 
 
 @answers(r"new\d+-problem", "measures_sheet")

@@ -29,7 +29,7 @@ from evaluation.cycle.plan.subjects import subject_name
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.plan.transitions import CHOOSE, REMIND
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.queries import ESCALATED, OWED_ON, escalated_to, overdue
+from evaluation.cycle.rectification.queries import escalated_to, unescalated
 from evaluation.cycle.result.follow_up.queries import publishable
 from evaluation.cycle.result.follow_up.transitions import PUBLISH
 from workflows.flows.desk_pages import PUBLICATION
@@ -313,12 +313,15 @@ class HomePage:
         ]
 
     def _overdue_items(self, who: Membership) -> list[TodoLine]:
-        """Return one line for the organiser that counts the overdue items, except escalated ones."""
+        """Return one line for the organiser that counts the items past their own deadline.
+
+        Escalated items have their own lines, and a missing measure has its own to-do.
+        """
         late = [plan for plan in self.plans if vars(plan)["has_overdue_items"] and plan.congress_id == who.congress_id]
         if who.role != Role.ORGANISER or not late:
             return []
-        items = overdue(self.today).filter(assessment__plan__in=late).exclude(ESCALATED)
-        count, first = items.aggregate(count=Count("pk"), first=Min(OWED_ON)).values()
+        items = unescalated(self.today).filter(assessment__plan__in=late)
+        count, first = items.aggregate(count=Count("pk"), first=Min("due_on")).values()
         about = ngettext("%(count)s rectification item", "%(count)s rectification items", count) % {"count": count}
         page = reverse("list_items", query={"show": "overdue"})
         return [TodoLine(_("Follow up overdue rectification"), page, who, about, first)] if count else []
@@ -403,7 +406,7 @@ def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> Qu
     Each is annotated with `reminds` (whether the user may send reminders), `asked` (the number of deputies whose
     reports the user follows) and `has_overdue_items`.
     """
-    late = overdue(timezone.localdate()).filter(assessment__plan=OuterRef("pk")).exclude(ESCALATED)
+    late = unescalated(timezone.localdate()).filter(assessment__plan=OuterRef("pk"))
     plans = _open_plans().filter(congress__in=congresses).prefetch_related(steps_with_days())
     return plans.annotate(
         has_overdue_items=Exists(late), reminds=reminds, asked=number_of(Assessment.objects.filter(awaited), "plan")

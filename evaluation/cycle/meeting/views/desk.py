@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from documents.forms.answering import posted
 from documents.forms.paging import TURN
 from evaluation.base.core.drawings import qr
+from evaluation.base.core.tables import looked_for
 from evaluation.base.core.views import answer
 from evaluation.base.roster.requests import MemberRequest, name_office, printed_address
 from evaluation.cycle.meeting.actions import attendees
@@ -38,7 +39,7 @@ ROWS_A_PAGE = 60
 
 
 def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
-    typed = request.GET.get("typed") or request.GET.get("q", "")
+    typed = request.GET.get("typed") or looked_for(request)
     return {
         "meeting": meeting,
         "page_obj": Paginator(find_attendees(meeting, typed), A_PAGE).get_page(request.GET.get("page", "1")),

@@ -46,7 +46,7 @@ def lists_to_choose(by: Membership, searched: str = "") -> list[Assessment]:
         return []
     asked = Todo.objects.filter(subject_type="plan.assessment", subject_id=OuterRef("pk"))
     lists = lists_visible_to(by).filter(ADD.flag(by), Q(plan__state=PlanState.RUNNING) | Exists(asked))
-    lists = lists.filter(name_contains(searched.strip()), plan__schedule__stage=Stage.RECTIFICATION)
+    lists = lists.filter(name_contains(searched), plan__schedule__stage=Stage.RECTIFICATION)
     lists = lists.select_related(None).select_related("plan", "mandate__deputy").defer("plan__parameters")
     return list(lists.order_by("-plan__year", "order", "pk")[:MOST_TO_CHOOSE])
 

@@ -103,7 +103,7 @@ def list_items(request: MemberRequest) -> HttpResponse:
         "plans": plans_with_sheets(by),
         "own_result": own_told(by).first() if by.role in SUBJECT_ROLES else None,
         "has_overview": by.role in READERS,
-        "lists": partial(lists_to_choose, by, request.GET.get("q", "")),
+        "lists": partial(lists_to_choose, by, looked_for(request)),
         "most": MOST_TO_CHOOSE,
     }
     return render_list(request, ItemsTable(with_disputes(shown, by)), "rectification/list_items.html", context)

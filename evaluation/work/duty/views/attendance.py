@@ -17,7 +17,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from documents.forms.answering import posted
 from documents.forms.stale_pages import saving
 from evaluation.base.core.drawings import qr
-from evaluation.base.core.tables import render_list
+from evaluation.base.core.tables import looked_for, render_list
 from evaluation.base.core.transitions import Transition
 from evaluation.base.core.views import answer, check_form, only_for, year_asked
 from evaluation.base.roster.models import Mandate, Membership
@@ -182,7 +182,7 @@ def sign_in_desk(request: MemberRequest, code: str) -> HttpResponse:
         "activity": found,
         "arrived": arrived,
         "of": found.attendances.filter(invited=True).count(),
-        "people": deputies_here(by, request.GET.get("q", "").strip(), found)[:MOST_FOUND],
+        "people": deputies_here(by, looked_for(request), found)[:MOST_FOUND],
     }
     return render(request, "duty/sign_in_desk.html", facts)
 

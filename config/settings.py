@@ -178,7 +178,6 @@ DOOR_ADDRESS: str = env("DOOR_ADDRESS", default="")
 MAIL_LEAVES = bool(env("EMAIL_URL", default=""))
 with reading("EMAIL_URL", ("like smtp+ssl://user:code@host:465", "形如 smtp+ssl://账号:授权码@主机:465 的地址")):
     vars().update(mail_settings(env))
-EMAIL_TIMEOUT = 20
 
 # redis://… or amqp://…; without it the queue is a folder and needs no server
 CELERY_BROKER_URL: str = env("CELERY_BROKER_URL", default=EMBEDDED)

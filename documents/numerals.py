@@ -22,6 +22,6 @@ def read_numeral(text: str, *, loosely: bool = False) -> int | None:
 
     try:
         number = cn2an.cn2an(text.replace("两", "二").replace("〇", "零"), "smart" if loosely else "strict")
-    except (ValueError, KeyError):  # KeyError is its answer to 十十五
+    except ValueError, KeyError:  # KeyError is its answer to 十十五
         return None
     return number if isinstance(number, int) else None

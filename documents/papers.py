@@ -34,5 +34,5 @@ def title_of(word: bytes) -> str:
     try:
         with zipfile.ZipFile(io.BytesIO(word)) as package:
             return title_in(package.read("word/document.xml").decode())
-    except (zipfile.BadZipFile, KeyError):
+    except zipfile.BadZipFile, KeyError:
         return ""

@@ -39,7 +39,7 @@ _PAUSE: Final = 0.01  # seconds between two tries to lock, where the system cann
 _STANDARD_INPUT: Final = -10
 _QUICK_EDIT: Final = 0x40
 _EXTENDED_FLAGS: Final = 0x80  # without it Windows leaves QuickEdit as it is
-_jobs: Final["WeakKeyDictionary[subprocess.Popen[bytes], Any]"] = WeakKeyDictionary()  # Windows' Job Objects
+_jobs: Final[WeakKeyDictionary[subprocess.Popen[bytes], Any]] = WeakKeyDictionary()  # Windows' Job Objects
 
 
 @contextmanager
@@ -83,7 +83,7 @@ def _unlock_first_byte(file: IOBase) -> None:
     msvcrt.locking(file.fileno(), msvcrt.LK_UNLCK, 1)  # type: ignore[attr-defined]
 
 
-def start_group(command: Sequence[str], **arguments: Any) -> "subprocess.Popen[bytes]":
+def start_group(command: Sequence[str], **arguments: Any) -> subprocess.Popen[bytes]:
     """Popen for a process that Ctrl-C does not reach, and that `end_group` ends with all that it started.
 
     On Windows they also end with this process, however that ends.
@@ -114,7 +114,7 @@ def _job_around(pid: int) -> Any:
     return job
 
 
-def ask_to_end(process: "subprocess.Popen[bytes]") -> None:
+def ask_to_end(process: subprocess.Popen[bytes]) -> None:
     """Let a process end its children in order. Windows cannot ask, and would end it alone: there all end at once."""
     if UNIX:
         process.terminate()
@@ -122,7 +122,7 @@ def ask_to_end(process: "subprocess.Popen[bytes]") -> None:
         end_group(process)
 
 
-def end_group(process: "subprocess.Popen[bytes]") -> None:
+def end_group(process: subprocess.Popen[bytes]) -> None:
     """End a process of `start_group`, and all that it started."""
     if not UNIX:
         _end_on_windows(process)
@@ -131,7 +131,7 @@ def end_group(process: "subprocess.Popen[bytes]") -> None:
         os.killpg(process.pid, signal.SIGKILL)
 
 
-def _end_on_windows(process: "subprocess.Popen[bytes]") -> None:
+def _end_on_windows(process: subprocess.Popen[bytes]) -> None:
     if job := _jobs.get(process):
         import win32job  # noqa: PLC0415 - exists on Windows only
 

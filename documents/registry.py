@@ -1,11 +1,9 @@
 """The registry through which a lower app calls a higher one, which it may not import."""
 
-from typing import Any, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 
-class Registry(dict[str, T]):
+class Registry[T](dict[str, T]):
     """The functions that higher apps have registered for one hook, in the order of registration.
 
     An app declares its registries in its `hooks.py`. Add a function with `register`, or assign it to a key if callers

@@ -2,6 +2,7 @@
 
 import inspect
 import pkgutil
+from annotationlib import Format
 from importlib import import_module
 
 # These take `by=` too, but only other actions call them, after their own checks.
@@ -28,7 +29,7 @@ def actions_in(path):
     for module in (top, *(import_module(found.name) for found in inner)):
         for function_name, function in inspect.getmembers(module, inspect.isfunction):
             is_own = function.__module__ == module.__name__ and not function_name.startswith("_")
-            by = inspect.signature(function).parameters.get("by")
+            by = inspect.signature(function, annotation_format=Format.STRING).parameters.get("by")
             if is_own and by is not None and by.kind is by.KEYWORD_ONLY:
                 actions[function_name] = function
     assert actions, f"{path} has no actions"

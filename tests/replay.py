@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from functools import cache, partial, wraps
 from pathlib import Path
 from types import SimpleNamespace
-from typing import Any, ParamSpec, TypeVar, cast
+from typing import Any, cast
 from unittest.mock import patch
 
 import psycopg
@@ -29,8 +29,6 @@ from voting.actions.cast_ballot import _cached_polls
 from voting.keys import folder as key_folder
 from voting.views.booth import _cached_pages
 
-P = ParamSpec("P")
-R = TypeVar("R")
 Write = tuple[str, Any, bool]  # the statement, its values, and whether these are many rows
 WRITING = ("INSERT", "UPDATE", "DELETE", "WITH")
 
@@ -66,7 +64,7 @@ class Recording:
 _recordings: dict[Hashable, Recording] = {}
 
 
-def replayed(fixture: Callable[P, R]) -> Callable[P, R]:
+def replayed[**P, R](fixture: Callable[P, R]) -> Callable[P, R]:
     @wraps(fixture)
     def run(*args: P.args, **kwargs: P.kwargs) -> R:
         return run_or_replay(fixture, partial(fixture, *args, **kwargs))
@@ -74,7 +72,7 @@ def replayed(fixture: Callable[P, R]) -> Callable[P, R]:
     return run
 
 
-def run_or_replay(name: Hashable, work: Callable[[], R]) -> R:
+def run_or_replay[R](name: Hashable, work: Callable[[], R]) -> R:
     """`name` tells this work from any other on the same rows."""
     minute = time.time() // 60  # no test gets rows that are more than a minute old
     situation = name, _all_rows(), minute, connection.in_atomic_block  # in which nothing happens "on commit"

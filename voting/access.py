@@ -1,7 +1,5 @@
 """The rights of a user on the staff pages of a vote, as the meeting states them."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 

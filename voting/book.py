@@ -4,8 +4,6 @@ Ballot book: every (tracker, grade or score) of every line, sorted. Sheet of tot
 the SHA-256 of the book.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

@@ -1,7 +1,5 @@
 """What the ORM does not offer: fast bulk inserts, overwriting deleted rows on the disk, and SQLite's checkpoints."""
 
-from __future__ import annotations
-
 import logging
 from contextlib import closing
 from itertools import islice

@@ -1,7 +1,5 @@
 """The message for each discrepancy that `voting.count.counting` finds."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.utils.translation import gettext

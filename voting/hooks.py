@@ -1,7 +1,5 @@
 """What the vote asks about accounts, meetings and papers. The defaults let it run without the other apps."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

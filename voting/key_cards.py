@@ -3,8 +3,6 @@
 The letters stand on the cards only. The database holds a public key for each, so that opening the vote needs no card.
 """
 
-from __future__ import annotations
-
 import hashlib
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """How the lines of a ballot and their counts are named on pages."""
 
-from __future__ import annotations
-
 from itertools import cycle
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 Why casting needs no CSRF token: docs/decisions/0012-no-csrf-token-for-a-ballot.md.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The sentence for each way in which the rules of a ballot cannot be applied."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.utils.translation import gettext_lazy as _

@@ -1,7 +1,5 @@
 """The data that callers pass to the vote and get back. Frozen dataclasses without models."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, dataclass, field
 from typing import TYPE_CHECKING, Any
 

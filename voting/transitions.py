@@ -3,11 +3,10 @@
 The rules are in `voting.states.CHART`. Every action runs in one transaction.
 """
 
-from __future__ import annotations
-
 import functools
 import inspect
-from typing import TYPE_CHECKING, Any, ParamSpec, TypeVar, cast
+from annotationlib import Format
+from typing import TYPE_CHECKING, Any, cast
 
 from django.contrib.auth.hashers import check_password
 from django.db import transaction
@@ -32,13 +31,11 @@ if TYPE_CHECKING:
 
     from voting.specs import Actor, SecondOfficer
 
-P = ParamSpec("P")
-R = TypeVar("R")
 
 MAX_WRONG_PINS = 5
 
 
-def action(function: Callable[P, R]) -> Callable[P, R]:
+def action[**P, R](function: Callable[P, R]) -> Callable[P, R]:
     """Make `function` the action of its name in the chart.
 
     It takes keyword arguments only: `poll`, `by` and, where the chart asks for two people, `second`. The row of the
@@ -46,7 +43,7 @@ def action(function: Callable[P, R]) -> Callable[P, R]:
     ConflictOfInterest, SecondPersonNeeded, WrongPin, PinLocked, and what `function` raises.
     """
     rule = CHART[function.__name__]
-    parameters = inspect.signature(function).parameters
+    parameters = inspect.signature(function, annotation_format=Format.STRING).parameters
     required = {"poll", "by"} | ({"second"} if rule.needs_two else set())
     if not required <= set(parameters) or any(p.kind is not p.KEYWORD_ONLY for p in parameters.values()):
         message = f"{function.__name__}: an action of the vote takes keywords only, {sorted(required)} among them"

@@ -6,8 +6,6 @@ any of it asks its granian, a few seconds after the box was opened, to replace a
 there is one worker, and the site pauses until its successor is up: there it waits until nobody is working.
 """
 
-from __future__ import annotations
-
 import multiprocessing
 import os
 import signal

@@ -1,7 +1,5 @@
 """A registry through which `config` adds health checks to the home page and the status page."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

@@ -39,7 +39,7 @@ class Channel(filesystem.Channel):
             try:
                 (self.folder / name).rename(taken)  # one reader wins; on Windows two may, and one loses below
                 payload = taken.read_bytes()
-            except (FileNotFoundError, PermissionError):  # if nobody gets it, the sweeper rings again
+            except FileNotFoundError, PermissionError:  # if nobody gets it, the sweeper rings again
                 continue
             with suppress(FileNotFoundError, PermissionError):
                 taken.unlink()

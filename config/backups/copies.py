@@ -94,7 +94,7 @@ def read_copy(folder: Path) -> Copy | None:
         del facts["format"]
         facts |= {"made_at": datetime.fromisoformat(facts["made_at"]), "reason": Reason(facts["reason"])}
         return Copy(folder, **facts)
-    except (OSError, ValueError, KeyError, TypeError):
+    except OSError, ValueError, KeyError, TypeError:
         return None
 
 

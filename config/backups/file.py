@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import IO, Any, TypeVar
+from typing import IO, Any
 
 import pyrage
 from django.conf import settings
@@ -33,7 +33,6 @@ from documents.portable import write_whole
 from evaluation.base.core.installation import damage, demonstration
 from evaluation.base.roster.models import Congress
 
-T = TypeVar("T")
 PUBLIC_KEY = Path(settings.DATA_DIR) / "backup.key"
 LOST_FILES = "lost-files.txt"  # in the data folder: names of missing files that no longer fail a backup
 RESTORING = "restore-unfinished"  # in the data folder: the stored files are those of a restore that failed
@@ -92,7 +91,7 @@ def write_to(file: IO[bytes]) -> list[str]:
     return write_archive(file, _pack)
 
 
-def write_archive(file: IO[bytes], pack: Callable[[tarfile.TarFile], T]) -> T:
+def write_archive[T](file: IO[bytes], pack: Callable[[tarfile.TarFile], T]) -> T:
     """Write an encrypted archive that `pack` fills, and return what that returns."""
     key = pyrage.x25519.Recipient.from_str(PUBLIC_KEY.read_text().strip())
     with (

@@ -54,7 +54,7 @@ def _meta(model: type[Model]) -> Any:
     return model._meta  # noqa: SLF001 - Django documents it
 
 
-def _fields(model: type[Model]) -> "list[Field[Any, Any]]":
+def _fields(model: type[Model]) -> list[Field[Any, Any]]:
     # neither computed columns nor a composite key, which has no column of its own
     fields = _meta(model).local_concrete_fields
     return [field for field in fields if field.column and not getattr(field, "generated", False)]

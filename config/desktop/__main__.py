@@ -61,7 +61,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         trouble = str(error)
     except SystemExit as refusal:  # of `preparing`, in two languages
         trouble = reason_in(str(refusal).splitlines())
-    except (EOFError, KeyboardInterrupt):
+    except EOFError, KeyboardInterrupt:
         return 1
     if entries[asked.action].asks:
         with suppress(EOFError, KeyboardInterrupt):

@@ -35,7 +35,7 @@ def telling_meanwhile(text: str) -> Iterator[None]:
         window.wait()
 
 
-def _show(text: str, kind: str) -> "subprocess.Popen[bytes]":
+def _show(text: str, kind: str) -> subprocess.Popen[bytes]:
     if UNIX:
         command = ["sh", str(Path(__file__).with_name("tell.sh")), kind, text]
     else:

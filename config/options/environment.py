@@ -49,7 +49,7 @@ def mistyped(name: str, expected: tuple[str, str]) -> SystemExit:
 def reading(name: str, expected: tuple[str, str]) -> Iterator[None]:
     try:
         yield
-    except (ValueError, KeyError, ImproperlyConfigured):
+    except ValueError, KeyError, ImproperlyConfigured:
         raise mistyped(name, expected) from None
 
 

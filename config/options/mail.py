@@ -1,11 +1,13 @@
 """Settings of the mail server."""
 
+import smtplib
 from typing import Any
 from urllib.parse import quote
 
 import environ
 
 SSL_PORTS = (465, 994)  # encrypted from the first byte; 994 is NetEase's second
+TIMEOUT = 20  # seconds
 
 
 def mail_settings(env: environ.Env) -> dict[str, Any]:
@@ -15,11 +17,25 @@ def mail_settings(env: environ.Env) -> dict[str, Any]:
         account, _at, server = rest.rpartition("@")
         rest = f"{quote(account, safe=':%')}@{server}"
     chosen: dict[str, Any] = env.email_url_config(f"{scheme or 'dummymail'}://{rest}")
-    if chosen.get("EMAIL_USE_SSL") and not chosen["EMAIL_PORT"]:
-        chosen["EMAIL_PORT"] = SSL_PORTS[0]
-    if chosen["EMAIL_PORT"] in SSL_PORTS:
-        chosen |= {"EMAIL_USE_SSL": True, "EMAIL_USE_TLS": False}
     user = chosen["EMAIL_HOST_USER"] or ""
-    # most providers refuse any sender but the account itself
-    chosen["DEFAULT_FROM_EMAIL"] = env("EMAIL_FROM", default=user if "@" in user else "duty@localhost")
-    return chosen
+    options = _server_options(chosen) if scheme.startswith("smtp") else {}
+    if scheme == "filemail":
+        options = {"file_path": chosen["EMAIL_FILE_PATH"]}
+    return {
+        "MAILERS": {"default": {"BACKEND": chosen["EMAIL_BACKEND"], "OPTIONS": options}},
+        # most providers refuse any sender but the account itself
+        "DEFAULT_FROM_EMAIL": env("EMAIL_FROM", default=user if "@" in user else "duty@localhost"),
+    }
+
+
+def _server_options(chosen: dict[str, Any]) -> dict[str, Any]:
+    uses_ssl = bool(chosen.get("EMAIL_USE_SSL")) or chosen["EMAIL_PORT"] in SSL_PORTS
+    return {
+        "host": chosen["EMAIL_HOST"],
+        "port": chosen["EMAIL_PORT"] or (smtplib.SMTP_SSL_PORT if uses_ssl else smtplib.SMTP_PORT),
+        "username": chosen["EMAIL_HOST_USER"],
+        "password": chosen["EMAIL_HOST_PASSWORD"],
+        "use_ssl": uses_ssl,
+        "use_tls": bool(chosen.get("EMAIL_USE_TLS")) and not uses_ssl,
+        "timeout": TIMEOUT,
+    }

@@ -4,7 +4,6 @@ import re
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import compress
-from typing import TypeVar
 
 from django.http import HttpRequest
 from django.urls import NoReverseMatch, reverse
@@ -51,13 +50,10 @@ class MenuItem:
 class Area(MenuItem):
     """Leads to the first of its pages."""
 
-    pages: "Items[MenuItem]"
+    pages: Items[MenuItem]
 
 
-M = TypeVar("M", bound=MenuItem)
-
-
-class Items(list[M]):
+class Items[M: MenuItem](list[M]):
     @cached_property
     def html(self) -> SafeString:
         links = ((item.url, CURRENT if item.here else "", item.label) for item in self)

@@ -1,7 +1,5 @@
 """The rows of a list. In Python, not in a template: on a page of fifty rows they were three quarters of the work."""
 
-from __future__ import annotations
-
 from datetime import date
 from html import escape
 from typing import TYPE_CHECKING, Any

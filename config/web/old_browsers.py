@@ -22,7 +22,7 @@ class Rule(NamedTuple):
 
     head: str
     declarations: list[tuple[str, str]]
-    rules: list["Rule"]
+    rules: list[Rule]
 
 
 def for_old_browsers(css: str) -> str:

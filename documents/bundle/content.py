@@ -49,7 +49,7 @@ class BundleEntry:
         return f"{self.folder.name_for(self.subjects)}/{self.name}"
 
     @classmethod
-    def of(cls, folder: Folder, name: str, content: bytes) -> "BundleEntry":
+    def of(cls, folder: Folder, name: str, content: bytes) -> BundleEntry:
         return cls(folder, name, lambda: (content,))
 
 

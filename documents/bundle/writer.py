@@ -100,7 +100,7 @@ def read_index(bundle: BinaryIO) -> list[IndexRow] | None:
             rows = parse_index(archive.read(f"{Folder.INDEX.value}/{INDEX_NAME}"))
             files = f"{Folder.INDEX.value}/{FILES_NAME}"
             return with_files(rows, archive.read(files)) if files in archive.namelist() else rows
-    except (zipfile.BadZipFile, KeyError):
+    except zipfile.BadZipFile, KeyError:
         return None
 
 

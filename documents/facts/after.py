@@ -59,14 +59,14 @@ class FeedbackLetter(OfDeputy, Deadlines):
     finish_within: str = ""  # stated in place of `finish_by`, as `plan_days` is
     has_own_end: bool = False
 
-    def without_progress(self) -> "FeedbackLetter":
+    def without_progress(self) -> FeedbackLetter:
         """The office may read, word or withdraw an opinion after the letter went out."""
         problems, remarks = self.as_raised or (self.problems, self.remarks)
         said: dict[str, Any] = {"problems": problems, "remarks": remarks, **dict(self.as_handed_over)}
         days: dict[str, Any] = {"plan_due": None, "finish_by": None} if self.is_due_by_its_day else {}
         return replace(self, withheld=0, unread=0, **said, **days)
 
-    def without_result(self) -> "FeedbackLetter":
+    def without_result(self) -> FeedbackLetter:
         """Return it as a further letter, which repeats neither the evaluation nor the right to object."""
         bare = replace(self, comments="", warning="", correction="", corrections="", is_poor=False)
         return replace(bare, objection_due=None, objection_until=None, objection_days=0)
@@ -138,13 +138,13 @@ class FeedbackLetter(OfDeputy, Deadlines):
     def closing(self) -> Annotated[str, P("结束语", "last sentence of the letter")]:
         return feedback.closing(self.round, is_poor=self.is_poor)
 
-    def as_signed_on(self, day: date) -> "FeedbackLetter":
+    def as_signed_on(self, day: date) -> FeedbackLetter:
         """With the deadlines of that day. A last day to object that was set later gives way to its rule."""
         is_early = self.objection_from is not None and day < self.objection_from
         last_day = None if is_early else self.objection_until or self.objection_due
         return replace(self, objection_due=last_day, **self.deadlines_on(day))
 
-    def with_rule_as_last_day(self) -> "FeedbackLetter":
+    def with_rule_as_last_day(self) -> FeedbackLetter:
         """For a template that knows only “于{{异议期限}}前”: without a last day it would omit the right to object."""
         if self.objection_due or not self.objection_days:
             return self
@@ -227,7 +227,7 @@ class RectifyNotice(OfItems, Deadlines):
         """Without sign-off the notice asks for the plan alone."""
         return tuple(item.due_on for item in self.items if self.round.signs_off)
 
-    def as_signed_on(self, day: date) -> "RectifyNotice":
+    def as_signed_on(self, day: date) -> RectifyNotice:
         return replace(self, **self.deadlines_on(day))
 
 
@@ -303,7 +303,7 @@ class RectifyLedger(OfRound):
     items: Annotated[tuple[LedgerRow, ...], P("整改事项", "problems, ordered by deputy")]
     account: Annotated[str, P("问题办理情况", "what became of all problems raised; empty if the table says it")] = ""
 
-    def without_progress(self) -> "RectifyLedger":
+    def without_progress(self) -> RectifyLedger:
         """A deadline that passes outdates no print."""
         return replace(self, items=tuple(replace(item, is_late=False) for item in self.items))
 

@@ -265,15 +265,15 @@ class Paper:
     ) -> Annotated[date | str, P("成文日期", "document date; if unknown, left blank to fill in by hand")]:
         return self.made_on or BLANK_DATE
 
-    def without_progress(self) -> "Paper":
+    def without_progress(self) -> Paper:
         """Without what moves on after its day and does not make it false. Copies are compared in this form."""
         return self
 
-    def as_unsent(self) -> "Paper":
+    def as_unsent(self) -> Paper:
         """Return the form in which a copy that was only downloaded is compared."""
         return self.without_progress()
 
-    def as_signed_on(self, _day: date) -> "Paper":
+    def as_signed_on(self, _day: date) -> Paper:
         """With the deadlines that a letter of that day can name."""
         return self
 

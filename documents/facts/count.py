@@ -169,7 +169,7 @@ class ResultSheet(OfCount):
     moved: Moved = 0
     reprints: Reprints = ""
 
-    def without_progress(self) -> "ResultSheet":
+    def without_progress(self) -> ResultSheet:
         """Return the sheet as it is signed, which is before the results are made known."""
         return replace(self, read_out=False, announcement="")
 

@@ -46,7 +46,7 @@ class CoverLetter(OfDeputy, Deadlines):
     stage_ends: date | None = None
     has_opinions: bool = True  # otherwise the enclosure gives only the result
 
-    def as_signed_on(self, day: date) -> "CoverLetter":
+    def as_signed_on(self, day: date) -> CoverLetter:
         return replace(self, **self.deadlines_on(day))
 
     def sections(self) -> tuple[Section, ...]:

@@ -144,7 +144,7 @@ class HostScript(OfMeeting, OralAndWritten):
     next_run_off: int = 1  # the number of the one that a tie calls for
     is_tied: bool = False  # a tie is open after this vote and its `run_offs`
     chosen: tuple[str, ...] = ()  # the projects, if this vote left no tie
-    run_offs: tuple["HostScript", ...] = ()  # of a first vote: those that were counted
+    run_offs: tuple[HostScript, ...] = ()  # of a first vote: those that were counted
 
     @property
     def is_item(self) -> Annotated[bool, P("大会票决", "the vote on projects is one item of a session")]:

@@ -51,7 +51,7 @@ class NewsBrief(OfMeeting):
     guests: tuple[str, ...] = ()  # who came on invitation
     tells_substance = True
 
-    def without_progress(self) -> "NewsBrief":
+    def without_progress(self) -> NewsBrief:
         """After it went out, the results may be told, and more may be ticked or typed for the report upward."""
         return replace(self, all_told=False, substance=NO_SUBSTANCE)
 

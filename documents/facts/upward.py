@@ -76,7 +76,7 @@ class EarlierMeasures:
     has_older: bool = False
     reopened: int = 0
     overdue: int = 0
-    still_open: tuple["OpenRow", ...] = ()
+    still_open: tuple[OpenRow, ...] = ()
     measures: tuple[MeasureRow, ...] = ()  # the open ones, if they are few; empty for an outside body
 
 
@@ -352,11 +352,11 @@ class PresidiumReport(OfYear):
         others = self.stated.reported - sum(len(meeting.rows) for meeting in self.joined)
         return upward.joined_said(self.joined, max(self.deputy_count, others))
 
-    def as_unsent(self) -> "PresidiumReport":
+    def as_unsent(self) -> PresidiumReport:
         """Return the facts by which an unsent print is compared. An undated report is outdated by later progress."""
         return self.without_progress() if self.made_on else replace(self, archived=False)
 
-    def without_progress(self) -> "PresidiumReport":
+    def without_progress(self) -> PresidiumReport:
         """Return the facts without what changes after sending: progress on problems, talks, roster and archive."""
         return replace(
             self,
@@ -484,11 +484,11 @@ class ResultBulletin(OfYear):
     def joined_note(self) -> Annotated[str, P("并入会议情况", "single meetings that count in the year; may be empty")]:
         return upward.joined_said(self.joined, self.deputy_count + self.unpublished - self.unnamed)
 
-    def without_progress(self) -> "ResultBulletin":
+    def without_progress(self) -> ResultBulletin:
         """Return the facts without the number of unpublished results, which later meetings change."""
         return replace(self, unpublished=0)
 
-    def as_unsent(self) -> "ResultBulletin":
+    def as_unsent(self) -> ResultBulletin:
         """Return the facts unchanged, because an unsent bulletin must be up to date in every detail."""
         return self
 

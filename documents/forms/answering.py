@@ -1,8 +1,6 @@
 """How a view answers a form. It stands beside `Refusal`, in the lowest layer, because every layer has forms."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -24,15 +22,13 @@ if TYPE_CHECKING:
 
     Context = Mapping[str, object]
 
-R = TypeVar("R", bound=HttpResponseBase)
-
 
 def posted(request: HttpRequest) -> QueryDict | None:
     """The data to bind a form to. An empty POST also binds, so that its errors are shown."""
     return request.POST if request.method == "POST" else None
 
 
-def answer_form(
+def answer_form[R: HttpResponseBase](
     request: HttpRequest,
     do: Callable[..., object],
     form: BaseForm,

@@ -9,8 +9,6 @@ a key that is only in the box.
 A save that has passed a chosen file by says so.
 """
 
-from __future__ import annotations
-
 import io
 import logging
 import re

@@ -1,14 +1,12 @@
 """A three-way merge of a form: what its page showed, what the person sent, and what is stored now."""
 
-from __future__ import annotations
-
 import re
 from base64 import urlsafe_b64encode
 from copy import copy
 from dataclasses import dataclass, field
 from functools import cached_property
 from hashlib import blake2b
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.utils.translation import gettext as _
@@ -20,7 +18,6 @@ if TYPE_CHECKING:
 
     from django.http import QueryDict
 
-T = TypeVar("T")
 # By the name of a control: the digest of its value, or the values that are ticked in a list of boxes.
 Shown = dict[str, str | list[str]]
 
@@ -99,7 +96,7 @@ class Merge:
     conflicts: dict[str, str] = field(default_factory=dict)
 
 
-def proposed(value: T) -> Callable[[], T]:
+def proposed[T](value: T) -> Callable[[], T]:
     """For the `initial` of a field whose value is not stored: it is saved as the person saw it."""
     return lambda: value
 

@@ -3,11 +3,9 @@
 Both are marks: they stand in the page's token beside the controls, but are neither drawn nor sent.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from django import forms
 from django.db.models import Model
@@ -19,11 +17,10 @@ if TYPE_CHECKING:
 
     from documents.forms.merging import Control, Shown
 
-F = TypeVar("F", bound=forms.BaseForm)
 _DECIDED, _KEY = "~", "#"  # in the name of a mark
 
 
-def decides_on(form: F, title: object, *content: object, key: object = "") -> F:
+def decides_on[F: forms.BaseForm](form: F, title: object, *content: object, key: object = "") -> F:
     """Refuse the form if `content` has changed since its page was shown, and return the form.
 
     `content` is texts, numbers and rows; without any, it is `title`. `key` tells several things of one form apart.

@@ -5,13 +5,11 @@ A form carries a signed token: the address of its page, and digests of what it s
 `request.POST`. `saving` refuses a conflict, or runs the action under the same lock.
 """
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from copy import copy
 from dataclasses import dataclass, field
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 from urllib.parse import unquote
 
 from django import forms
@@ -37,7 +35,6 @@ if TYPE_CHECKING:
     from django.http import HttpRequest
 
 _SALT = "documents.stale_pages"  # pages that are open during an upgrade bear it
-F = TypeVar("F", bound=forms.BaseForm)
 TOKEN = "page_token"  # noqa: S105 - the name of a hidden field
 
 
@@ -118,7 +115,7 @@ class TokenField(forms.BoundField):
         return format_html("{}{}", written, token) if token and token.is_due else written
 
 
-def remember(request: HttpRequest, form: F, name: str = "form", *, address: str = "") -> F:
+def remember[F: forms.BaseForm](request: HttpRequest, form: F, name: str = "form", *, address: str = "") -> F:
     """Give a form its token, and return the form. `answer_form` does this for the form that it answers.
 
     Call it for a form that is sent to another view. Its `initial` must be what is stored. `address` is that of the

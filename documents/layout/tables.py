@@ -169,7 +169,7 @@ def _lowered(given: list[int], widths: list[int], sources: list[str], rows: list
     ]
 
     def height(rooms: list[int]) -> int:
-        return sum(max(least, *map(_height, cells, rooms)) for least, cells in judged)
+        return sum(max(least, *map(_height, cells, rooms, strict=True)) for least, cells in judged)
 
     now = height(widths)
     if now <= _PAGE or sum(least for least, _cells in judged) > now * _WORTH_LOWERING:

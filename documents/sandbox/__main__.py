@@ -27,7 +27,7 @@ def main() -> None:
         answer = read_file(sys.stdin.buffer.read())
     except FileError as error:
         answer = {"error": error.code, "facts": error.facts}
-    except (MemoryError, RecursionError):
+    except MemoryError, RecursionError:
         answer = {"error": "reading.too_demanding", "facts": {}}
     json.dump(answer, sys.stdout)
 

@@ -80,7 +80,7 @@ class TextExtractor:
         """Text by its kind."""
         return {kind: "\n".join(texts) for kind, texts in self._special.items() if texts}
 
-    def add_uncounted(self, other: "TextExtractor") -> None:
+    def add_uncounted(self, other: TextExtractor) -> None:
         """Take over what another part of the file hides or strikes out."""
         for kind, texts in other.uncounted.items():
             self.uncounted.setdefault(kind, []).extend(texts)

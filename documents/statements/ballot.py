@@ -32,7 +32,7 @@ NOTE_ON_RUN_OFF_BALLOT = (
 )
 
 
-def on_the_ballot(shared: "Round") -> str:
+def on_the_ballot(shared: Round) -> str:
     """What voters are asked, as a clause."""
     form, grades = shared.ballot_form, f"分{shared.grades_text}{shared.grade_count}个等次"
     criteria = "、".join(f"{name}（满分{most}分）" if most else name for name, most in form.criteria)
@@ -53,11 +53,11 @@ def on_the_ballot(shared: "Round") -> str:
             assert_never(form.kind)
 
 
-def who_votes(shared: "Round") -> str:
+def who_votes(shared: Round) -> str:
     return f"{shared.words.vote}由{shared.all_voters.name}以无记名方式进行，{on_the_ballot(shared)}。"
 
 
-def how_marked(shared: "Round", *, on_paper: bool = True) -> tuple[str, str]:
+def how_marked(shared: Round, *, on_paper: bool = True) -> tuple[str, str]:
     """What to mark, and what becomes of a blank or a wrong mark. Nobody can tick twice on a phone."""
     if shared.other_ballot:
         return shared.marking, ""
@@ -68,7 +68,7 @@ def how_marked(shared: "Round", *, on_paper: bool = True) -> tuple[str, str]:
     return f"对每{words.measure}{words.noun}只选一个等次{tick}。", f"{blank}{twice if on_paper else ''}。"
 
 
-def left_blank(shared: "Round") -> str:
+def left_blank(shared: Round) -> str:
     """Where projects are chosen, an unmarked row is no abstention: only an unmarked ballot is."""
     if not shared.decides or shared.ballot_form.kind != "choose":
         return ""
@@ -85,7 +85,7 @@ def what_was_printed(ballot: str, *, by_phone: bool, on_paper: bool) -> str:
     return f"投票码和纸质{ballot}" if by_phone and on_paper else "投票码" if by_phone else ballot
 
 
-def note_on_ballot(shared: "Round", own_line: str) -> str:
+def note_on_ballot(shared: Round, own_line: str) -> str:
     """填写说明. Under one plain grade there is room to number it."""
     if shared.other_ballot:
         return "".join((*how_marked(shared), _ANONYMOUS, own_line))

@@ -50,7 +50,7 @@ Voting = Literal["paper", "phone", "both", "undecided"]
 ABOUT_SUBJECTS = frozenset({"report", "questions", "slips", "announce", "private", "close"})
 
 
-def words_at(step: StepKind, script: "HostScript", speaker: "DeputyRow | None" = None, *, blank: str = "") -> str:
+def words_at(step: StepKind, script: HostScript, speaker: DeputyRow | None = None, *, blank: str = "") -> str:
     """The office's own line where it fits, else the usual one. `blank` stands for what is not known yet, on paper."""
     if script.continues and step in (within := _within_meeting(script)):
         return within[step]
@@ -61,7 +61,7 @@ def words_at(step: StepKind, script: "HostScript", speaker: "DeputyRow | None" =
     return said + script.own_line + dropped
 
 
-def _within_meeting(script: "HostScript") -> dict[StepKind, str]:
+def _within_meeting(script: HostScript) -> dict[StepKind, str]:
     """A run-off neither opens nor closes the meeting, and its officers were adopted before."""
     names, called = in_a_row(row.name for row in script.rated), script.round.voters.called
     officers = "监票人" if script.voting == "phone" else "监票人、计票人"
@@ -75,7 +75,7 @@ def _within_meeting(script: "HostScript") -> dict[StepKind, str]:
     }
 
 
-def _own_line(step: StepKind, script: "HostScript", speaker: "DeputyRow | None", blank: str) -> str:
+def _own_line(step: StepKind, script: HostScript, speaker: DeputyRow | None, blank: str) -> str:
     """Nothing where it would say what does not happen, or names what is not known."""
     shared = script.round
     is_unusual = {
@@ -101,7 +101,7 @@ def _own_line(step: StepKind, script: "HostScript", speaker: "DeputyRow | None",
     return fill(dict(script.own_lines).get(step, ""), places)
 
 
-def _usual(step: StepKind, script: "HostScript", speaker: "DeputyRow | None") -> str:  # noqa: C901, PLR0911, PLR0912 - a case for each step
+def _usual(step: StepKind, script: HostScript, speaker: DeputyRow | None) -> str:  # noqa: C901, PLR0911, PLR0912 - a case for each step
     shared, vote = script.round, script.round.words.vote
     match step:
         case "sign_in":
@@ -153,7 +153,7 @@ def before_the_meeting(title: str) -> str:
     return f"请各位到签到处签到后入座，{title}即将开始。"
 
 
-def too_few(shared: "Round", due: int, present: int) -> str:
+def too_few(shared: Round, due: int, present: int) -> str:
     return f"本次会议{attendance(shared.voters.called, due, present)}，人数尚不足，请稍候。"
 
 
@@ -161,17 +161,17 @@ def not_here(name: str) -> str:
     return f"{name}尚未到会。"
 
 
-def void_round(words: "Words") -> str:
+def void_round(words: Words) -> str:
     return f"本轮{words.vote}作废，所投{words.ballot}不开箱。现在重新进行{words.vote}。"
 
 
-def closing_without_result(shared: "Round") -> str:
+def closing_without_result(shared: Round) -> str:
     if shared.at_session and shared.decides:
         return "本次票决没有形成结果。票决结束。"
     return f"今天的会议没有形成{shared.words.vote}结果。现在散会。"
 
 
-def _opening(script: "HostScript") -> str:
+def _opening(script: HostScript) -> str:
     shared, words = script.round, hall_words(script.round)
     others = "、各位代表、同志们" if shared.by_voters else "，各位代表，同志们" if shared.by_committee else ""
     enough = f"，达到规定的{script.quorum}人{'，可以开会' * (not script.is_item)}" if script.quorum else ""
@@ -201,7 +201,7 @@ def _opening(script: "HostScript") -> str:
     return "\n".join(filter(None, lines))
 
 
-def _purpose(script: "HostScript") -> str:
+def _purpose(script: HostScript) -> str:
     shared, words, count = script.round, hall_words(script.round), len(script.reporting)
     if script.votes_only or shared.decides or (are_things(shared) and script.written):
         return voting_on(shared, script.rated_count)
@@ -213,7 +213,7 @@ def _purpose(script: "HostScript") -> str:
     return f"{hearing_of(shared, count, [row.name for row in script.reporting])}，并进行评议和民主测评"
 
 
-def _officers(script: "HostScript") -> str:
+def _officers(script: HostScript) -> str:
     shared, name = script.round, BLANK * 2
     barred = f"{shared.words.party}{'及其近亲属' if subjects_of(shared) in ('deputy', 'official') else '的人员'}"
     if script.scrutineers or script.chief:
@@ -233,13 +233,13 @@ def _officers(script: "HostScript") -> str:
     )
 
 
-def _as_spoken(speaker: "DeputyRow", shared: "Round") -> str:
+def _as_spoken(speaker: DeputyRow, shared: Round) -> str:
     """Nobody can read out brackets: where a namesake is marked by the post, that comes first."""
     name = speaker.name.removesuffix(f"（{speaker.post}）")
     return speaker.post + name if name != speaker.name and shared.about_deputies else speaker.name
 
 
-def _call(script: "HostScript", speaker: "DeputyRow") -> str:
+def _call(script: HostScript, speaker: DeputyRow) -> str:
     shared, words = script.round, hall_words(script.round)
     named = _as_spoken(speaker, shared) + words.title
     if speaker in script.written:
@@ -258,7 +258,7 @@ def _call(script: "HostScript", speaker: "DeputyRow") -> str:
             assert_never(kind)
 
 
-def _questions(shared: "Round", speaker: "DeputyRow | None") -> str:
+def _questions(shared: Round, speaker: DeputyRow | None) -> str:
     words = shared.words
     named = _as_spoken(speaker, shared) + words.title if speaker else words.subject
     if shared.decides:
@@ -270,7 +270,7 @@ def _questions(shared: "Round", speaker: "DeputyRow | None") -> str:
     return f"下面请{shared.voters.addressed}{asked}，也可以提问，请{words.party}简要回答。请工作人员做好记录。"
 
 
-def _rules_read(script: "HostScript") -> str:
+def _rules_read(script: HostScript) -> str:
     """Before projects are voted on. A session adopts the rules itself."""
     if not script.round.decides or script.votes_only:
         return ""
@@ -278,7 +278,7 @@ def _rules_read(script: "HostScript") -> str:
     return f"投票之前，请工作人员宣读票决办法。（宣读完毕）{adopted * script.round.at_session}\n"
 
 
-def _handing_out(script: "HostScript") -> str:
+def _handing_out(script: HostScript) -> str:
     shared, words = script.round, script.round.words
     match script.voting:
         case "paper" | "undecided":
@@ -301,7 +301,7 @@ def _handing_out(script: "HostScript") -> str:
     )
 
 
-def _opening_of_vote(script: "HostScript") -> str:
+def _opening_of_vote(script: HostScript) -> str:
     zero = f"电子票箱票数为零{'，试投的票已全部作废' * script.tried}，请监票人核对零票证明并签字。"
     scan = "请用手机扫描手中的投票码，按提示填写，核对后提交。每个投票码只能用一次，投出后不能更改。"
     box = "请填好后投入票箱，监票人先投，其他同志依次投票。"
@@ -318,7 +318,7 @@ def _opening_of_vote(script: "HostScript") -> str:
             assert_never(script.voting)
 
 
-def _closing(script: "HostScript") -> str:
+def _closing(script: HostScript) -> str:
     shared, party = script.round, script.round.words.party
     if script.is_item:
         return "票决确定的项目，请有关方面认真组织实施。" * (not script.votes_only) + "票决结束。"

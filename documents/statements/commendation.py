@@ -19,7 +19,7 @@ def correction_words(day: date | None) -> str:
     return f"{day_words(day)}印发的表扬名单予以更正，以本通报为准。" if day else ""
 
 
-def commends(notice: "CommendationNotice") -> str:
+def commends(notice: CommendationNotice) -> str:
     """Return the notice's decision, with the grounds that are on record."""
     choice = notice.choice
     grounds = ["述职评议结果"] * notice.by_results + ["平时履职情况"] * notice.by_records
@@ -29,7 +29,7 @@ def commends(notice: "CommendationNotice") -> str:
     return f"{basis}{decision_words(choice.decided_on, choice.decided_by)}，决定对{whom}予以通报表扬。"
 
 
-def chosen(choice: "Choice | None") -> str:
+def chosen(choice: Choice | None) -> str:
     """Return the sentence for a report on the year."""
     if choice is None:
         return ""

@@ -40,7 +40,7 @@ class WholeCount(_Ballots):
     boxes: tuple[BoxCount, ...] = ()
 
     @classmethod
-    def of(cls, boxes: tuple[BoxCount, ...]) -> "WholeCount":
+    def of(cls, boxes: tuple[BoxCount, ...]) -> WholeCount:
         issued, returned, valid, invalid = (sum(getattr(box, name) for box in boxes) for name in _Ballots.__slots__)
         return cls(issued, returned, valid, invalid, boxes)
 
@@ -89,7 +89,7 @@ def _way_in_paper(counting: Counting, *, on_sheet: bool = False) -> str:
     return "纸质投票" if counting in BY_TIMES_TYPED and not on_sheet else way(counting)
 
 
-def how_counted(words: "Words", count: Count | None, *, on_sheet: bool = False) -> str:
+def how_counted(words: Words, count: Count | None, *, on_sheet: bool = False) -> str:
     """Box by box, where they differ."""
     boxes = count.boxes if isinstance(count, WholeCount) else (count,) if count else ()
     ways = {box.name: _way_in_paper(box.counting, on_sheet=on_sheet) for box in boxes if box.counting}
@@ -98,13 +98,13 @@ def how_counted(words: "Words", count: Count | None, *, on_sheet: bool = False) 
     return "".join(f"本次{words.vote}为{clause}。" for clause in set(ways.values()))
 
 
-def how_meetings_counted(words: "Words", countings: Iterable[Counting]) -> str:
+def how_meetings_counted(words: Words, countings: Iterable[Counting]) -> str:
     """Of several meetings; with their numbers where they differ."""
     ways = Counter(map(_way_in_paper, countings))
     return "".join(f"{f'其中{times}场' * (len(ways) > 1)}{words.vote}为{clause}。" for clause, times in ways.items())
 
 
-def corrections(words: "Words", made: Iterable[tuple[date, str]], *, after_void_round: bool) -> str:
+def corrections(words: Words, made: Iterable[tuple[date, str]], *, after_void_round: bool) -> str:
     """`made`: day and reason of each correction to a recorded tally."""
     voided = f"此前进行的一轮{words.vote}已作废。" if after_void_round else ""
     return voided + "".join(correction(day, reason) for day, reason in made)
@@ -116,7 +116,7 @@ def correction(day: date, reason: str, whose: str = "") -> str:
     return f"{whose}{'的' * bool(whose)}计票记录已于{day_words(day)}更正{why}。"
 
 
-def ballots(words: "Words", count: Count | None) -> str:
+def ballots(words: Words, count: Count | None) -> str:
     """Issued, returned, valid and invalid, and whose they are; blanks to fill in until they are counted."""
     issued, returned, valid, invalid = (getattr(count, name, BLANK) for name in _Ballots.__slots__)
     figures = f"发出{words.ballot}{issued}张，收回{returned}张，其中有效票{valid}张，无效票{invalid}张。"
@@ -151,17 +151,17 @@ def is_too_few_for_a_session(due: int, present: int) -> bool:
     return 3 * present < 2 * due
 
 
-def session_fell_short(shared: "Round", due: int, present: int) -> str:
+def session_fell_short(shared: Round, due: int, present: int) -> str:
     """Nothing for another meeting, or while attendance is not known."""
     is_short = shared.at_session and present and is_too_few_for_a_session(due, present)
     return "实到代表不足应到代表的三分之二，未达到地方组织法第十四条规定的出席人数。" if is_short else ""
 
 
-def vote_stands(words: "Words") -> str:
+def vote_stands(words: Words) -> str:
     return f"收回票数不多于发出票数，本次{words.vote}有效。"
 
 
-def validity(shared: "Round", due: int, present: int, joint: Count | None = None) -> str:
+def validity(shared: Round, due: int, present: int, joint: Count | None = None) -> str:
     """Whether the vote stands. One box of several cannot tell. `joint`: as far as the boxes are counted."""
     if isinstance(joint, WholeCount):
         due, present = sum(box.due for box in joint.boxes), sum(box.present for box in joint.boxes)
@@ -170,7 +170,7 @@ def validity(shared: "Round", due: int, present: int, joint: Count | None = None
     return session_fell_short(shared, due, present) or vote_stands(shared.words)
 
 
-def who_keeps_the_sheet(shared: "Round", *, counted: bool, on_paper: bool, moved: int = 0) -> str:
+def who_keeps_the_sheet(shared: Round, *, counted: bool, on_paper: bool, moved: int = 0) -> str:
     """Under the 计票统计表 of a poll, or under the empty form."""
     with_ballots = f"连同{shared.words.ballot}" * (on_paper or not counted)
     kept = f"本表经计票人、监票人核对签字后，{with_ballots}由{shared.handled_by}封存"

@@ -101,7 +101,7 @@ def _listed(names: tuple[str, ...], units: str) -> str:
     return "、".join(names) if len(names) <= _NAMED_OFFICES else f"{'、'.join(names[:3])}等{len(names)}个{units}"
 
 
-def opening(report: "CountyReport") -> str:
+def opening(report: CountyReport) -> str:
     year, figures = report.round.year, report.figures
     count = figures.received - figures.idle * bool(figures.meetings.value or figures.reported.value)
     of_received = f"已报送情况的{figures.received}个{report.units}" + f"中的{count}个" * (count < figures.received)
@@ -117,7 +117,7 @@ def opening(report: "CountyReport") -> str:
     return f"{year}年，{basis}{report.area}{who}{'共' + '，'.join(deeds) if deeds else '报送了代表述职评议情况'}。"
 
 
-def parts(report: "CountyReport") -> tuple[PartRow, ...]:
+def parts(report: CountyReport) -> tuple[PartRow, ...]:
     figures = report.figures
     scales = [_on_one_scale(scale, figures.unit) for scale in figures.scales]
     return numbered(
@@ -151,7 +151,7 @@ def _this_year(figures: YearSum) -> str:
     return said + (f"参加评议的选民共{voters.value}人次{_basis(voters)}。" if voters.value else "")
 
 
-def _so_far(report: "CountyReport") -> str:
+def _so_far(report: CountyReport) -> str:
     figures = report.figures
     coverage, least, deputies = figures.coverage, "至少" * figures.is_least, figures.term_of
     if coverage and coverage.part:
@@ -166,7 +166,7 @@ def _so_far(report: "CountyReport") -> str:
     return said + (f"{_listed(figures.complete, report.units)}的{deputies}已全部述职。" if is_news else "")
 
 
-def _not_in(report: "CountyReport") -> str:
+def _not_in(report: CountyReport) -> str:
     missing, levels = report.figures.missing, report.figures.levels_missing
     lacks = [f"{_listed(missing, report.units)}尚未报送"] * bool(missing and report.figures.received)
     for deputies in dict.fromkeys(deputies for _office, deputies in levels):
@@ -222,7 +222,7 @@ def _rest(share: Share, unit: str) -> str:
     return "" if share.stated_by else f"{share.whole - share.part}{unit}"
 
 
-def _next_steps(report: "CountyReport") -> str:
+def _next_steps(report: CountyReport) -> str:
     figures, steps = report.figures, []
     if figures.missing:
         steps.append(f"督促{_listed(figures.missing, report.units)}尽快报送情况")
@@ -239,7 +239,7 @@ def _next_steps(report: "CountyReport") -> str:
     return "".join(f"{numeral}{step}。" for numeral, step in zip(numerals, steps, strict=False))
 
 
-def table_note(report: "CountyReport") -> str:
+def table_note(report: CountyReport) -> str:
     cells = {cell for row in report.offices for cell in astuple(row)}
     notes = ["“—”表示未报送、未填报或无法计算。"] * ("—" in cells)
     notes += ["带*的数字有单位或层级未填报，只含已知部分。"] * any(cell.endswith("*") for cell in cells)

@@ -28,7 +28,7 @@ def projects_called(*names: str, sources: Iterable[str] = ()) -> str:
     return max((f"{match[1] or ''}民生实事项目" for match in named), key=len, default="")
 
 
-def articles(rules: "DecisionRules") -> tuple[str, ...]:
+def articles(rules: DecisionRules) -> tuple[str, ...]:
     shared = rules.round
     said = (
         f"{purpose(shared)}，制定本办法。",
@@ -45,7 +45,7 @@ def articles(rules: "DecisionRules") -> tuple[str, ...]:
     return tuple(filter(None, said))
 
 
-def _way(voting: "Voting") -> str:
+def _way(voting: Voting) -> str:
     match voting:
         case "paper":
             return "票决使用纸质表决票。"
@@ -59,7 +59,7 @@ def _way(voting: "Voting") -> str:
             assert_never(voting)
 
 
-def decided(notice: "DecisionNotice") -> str:
+def decided(notice: DecisionNotice) -> str:
     shared = notice.round
     corrected = f"计票记录曾作更正，{AS_CORRECTED}。" if shared.is_corrected else ""
     held = f"{day_words(notice.on)}，{met(shared, notice.title)}。{corrected}"

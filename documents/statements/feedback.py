@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 REFERRED, SET_ASIDE = "转交有关机关处理", "不予采纳"
 
 
-def title(letter: "FeedbackLetter") -> str:
+def title(letter: FeedbackLetter) -> str:
     match kind := subjects_of(letter.round):
         case "deputy":
             return f"述职评议{'补充' * (letter.number > 1)}反馈意见书"
@@ -29,13 +29,13 @@ def title(letter: "FeedbackLetter") -> str:
             assert_never(kind)
 
 
-def without_a_vote(shared: "Round") -> str:
+def without_a_vote(shared: Round) -> str:
     """What stands in the place of `occasion` for a deputy who is not rated."""
     words = hall_words(shared)
     return f"{words.you}以书面形式{words.speak}，按照实施方案不参加{words.vote}。现将有关意见反馈如下。"
 
 
-def occasion(letter: "FeedbackLetter") -> str:
+def occasion(letter: FeedbackLetter) -> str:
     """Which meeting, how the subject reported there, and who voted."""
     shared, words = letter.round, hall_words(letter.round)
     if letter.number > 1:
@@ -62,24 +62,24 @@ def occasion(letter: "FeedbackLetter") -> str:
             assert_never(kind)
 
 
-def has_opinions(letter: "FeedbackLetter") -> bool:
+def has_opinions(letter: FeedbackLetter) -> bool:
     """Whether it gives anything in words beside the result."""
     return bool(letter.comments or opinions(letter))
 
 
-def _how_reported(letter: "FeedbackLetter") -> str:
+def _how_reported(letter: FeedbackLetter) -> str:
     words = hall_words(letter.round)
     if letter.silent:
         return f"{words.you}未在会上{words.speak}"
     return f"{words.you}以书面形式{words.speak}" if letter.written else f"听取了{words.you}的{words.report}"
 
 
-def your_result(shared: "Round", counts: str, grade: str) -> str:
+def your_result(shared: Round, counts: str, grade: str) -> str:
     lead = f"{shared.words.vote}情况：" if shared.other_ballot else f"{'您的' * shared.about_deputies}得票情况为"
     return lead + result(shared.words, counts, grade)
 
 
-def your_votes(letter: "FeedbackLetter") -> str:
+def your_votes(letter: FeedbackLetter) -> str:
     """Of a vote by grades: the ballots, and only the grades that somebody gave."""
     words, given = letter.round.words, {name: count for name, count in letter.votes if count}
     if not given:
@@ -89,7 +89,7 @@ def your_votes(letter: "FeedbackLetter") -> str:
     return f"收回{words.ballot}{sum(given.values())}张，其中{result(words, counts, letter.grade)}"
 
 
-def opinions(letter: "FeedbackLetter") -> tuple[PartRow, ...]:
+def opinions(letter: FeedbackLetter) -> tuple[PartRow, ...]:
     """What voters said. It follows the result and, if there is one, the evaluation in words."""
     who = "选民" * letter.round.by_voters
     others = dict.fromkeys((*letter.general, *(said for said in letter.remarks if said not in letter.praise)))
@@ -112,13 +112,13 @@ def _listed(said: tuple[str, ...]) -> str:
     return re.sub(r"(?<=[！？!?…])[。；]$", "", lines, flags=re.MULTILINE)
 
 
-def after_poor_words(words: "Words", *, of_deputy: bool) -> dict[str, str]:
+def after_poor_words(words: Words, *, of_deputy: bool) -> dict[str, str]:
     """By the keys of a plan's rule."""
     again = "于次年再次述职" if of_deputy else "整改后再次接受测评"
     return {"talk": f"应对{words.you}进行约谈", "report_again": f"请{words.you}{again}"}
 
 
-def consequences(shared: "Round", provided: Collection[str]) -> str:
+def consequences(shared: Round, provided: Collection[str]) -> str:
     """What the plan provides for after a poor result."""
     known = after_poor_words(shared.words, of_deputy=shared.about_deputies)
     follows = "，".join(clause for key, clause in known.items() if key in provided)
@@ -147,18 +147,18 @@ def referred_among(count: int, set_aside: int = 0) -> str:
     return ends and f"（其中{ends}）"
 
 
-def written_on_ballots(shared: "Round", count: int, *, spoken: int) -> str:
+def written_on_ballots(shared: Round, count: int, *, spoken: int) -> str:
     """Return the sentence that counts comments on ballots apart from the `spoken` ones; empty without any."""
     return f"{shared.words.ballot}上{'另' * bool(spoken)}写有意见{count}条。" if count else ""
 
 
-def comments_listed(summary: "CommentSummary") -> str:
+def comments_listed(summary: CommentSummary) -> str:
     """Above the table. A reader must know where the words are not the voter's own."""
     raised = f"{day_words(summary.on)}会上提出和{summary.round.words.ballot}上写明的意见建议"
     return f"{raised}汇总如下。" + f"表中{summary.reworded}条意见的文字经过整理。" * bool(summary.reworded)
 
 
-def other_comments(letter: "FeedbackLetter") -> str:
+def other_comments(letter: FeedbackLetter) -> str:
     """Those on ballots that the letter does not give. One that nobody has read yet is not withheld."""
     words = letter.round.words
     if others := _not_given(letter.withheld, letter.unread):
@@ -168,7 +168,7 @@ def other_comments(letter: "FeedbackLetter") -> str:
     return f"除{words.vote}结果外，没有其他意见向{words.you}反馈。"
 
 
-def request(letter: "FeedbackLetter") -> str:
+def request(letter: FeedbackLetter) -> str:
     """What the subject is to do. A project that is not begun has nothing to improve."""
     shared, you = letter.round, letter.round.words.you
     if shared.decides:
@@ -186,23 +186,23 @@ def request(letter: "FeedbackLetter") -> str:
     return f"请{you}认真研究上述意见{improve}。" if letter.heard else ""
 
 
-def _finish_asked(letter: "FeedbackLetter", day: date) -> str:
+def _finish_asked(letter: FeedbackLetter, day: date) -> str:
     if letter.finish_within:
         return f"于收到本意见书之日起{letter.finish_within}完成整改"
     return f"于{day_words(day)}前完成整改"
 
 
-def _plan_asked(letter: "FeedbackLetter | CoverLetter") -> str:
+def _plan_asked(letter: FeedbackLetter | CoverLetter) -> str:
     """Where the plan has no day of its own, rather than one that has passed."""
     is_open = letter.measures_due and letter.finish_by and letter.finish_by <= letter.measures_due
     return f"制定整改方案送{letter.round.received_by}，" if is_open else ""
 
 
-def objection_period(letter: "FeedbackLetter") -> str:
+def objection_period(letter: FeedbackLetter) -> str:
     return f"{'收到本意见书' if letter.objection_later == 'letter' else '得知结果'}之日起{letter.objection_days}日"
 
 
-def right_to_object(letter: "FeedbackLetter") -> str:
+def right_to_object(letter: FeedbackLetter) -> str:
     """The plan counts from the telling. A later entry or a correction gives more time."""
     lead, answer = f"对{letter.round.words.vote}结果有异议的，可以", "我们将在核查后答复。"
     by_rule = f"{lead}在{objection_period(letter)}内书面提出"
@@ -215,7 +215,7 @@ def right_to_object(letter: "FeedbackLetter") -> str:
     return f"{by_rule}。{why}于{day_words(due)}前书面提出的均予受理，{answer}"
 
 
-def closing(shared: "Round", *, is_poor: bool = False) -> str:
+def closing(shared: Round, *, is_poor: bool = False) -> str:
     if is_poor and not shared.decides:
         return "特此反馈。"
     if shared.about_deputies:
@@ -223,7 +223,7 @@ def closing(shared: "Round", *, is_poor: bool = False) -> str:
     return f"感谢{shared.words.you}对人大工作的支持。"
 
 
-def handed_over(letter: "CoverLetter") -> str:
+def handed_over(letter: CoverLetter) -> str:
     """Who adopted the opinion is said only if the office has typed it."""
     shared, body = letter.round, letter.text_of("adopted").removeprefix("经").rstrip("。").removesuffix("通过")
     day, adopted = f"{day_words(letter.met_on)}，" if letter.met_on else "", f"经{body}通过的" if body else ""
@@ -232,7 +232,7 @@ def handed_over(letter: "CoverLetter") -> str:
     return f"{held}现将{adopted}《{letter.enclosure}》交{shared.words.you}研究处理。"
 
 
-def reply_asked(letter: "CoverLetter") -> str:
+def reply_asked(letter: CoverLetter) -> str:
     shared = letter.round
     if letter.plan_due:
         basis = "评议意见" if letter.has_opinions else f"{shared.words.vote}结果"

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from documents.facts import NewsBrief
 
 
-def headline(brief: "NewsBrief") -> str:
+def headline(brief: NewsBrief) -> str:
     """What was done, where deputies reported; otherwise the meeting."""
     shared = brief.round
     if not (shared.about_deputies and brief.heard) or shared.at_session:
@@ -25,13 +25,13 @@ def headline(brief: "NewsBrief") -> str:
     return short_body(shared.organiser) + hearing_of(shared, brief.heard)
 
 
-def _place(brief: "NewsBrief") -> str:
+def _place(brief: NewsBrief) -> str:
     """A street's working committee bears the name of its district's congress first."""
     street = re.search("(?:常委会|常务委员会)(.+街道)", brief.round.congress)
     return street[1] if street else re.split("人大|人民代表大会", brief.round.congress)[0]
 
 
-def lead(brief: "NewsBrief") -> str:
+def lead(brief: NewsBrief) -> str:
     shared, days = brief.round, days_words(brief.on, brief.last_on or brief.on)
     held = met(shared, brief.title, brief.place)
     if brief.groups > 1:
@@ -50,7 +50,7 @@ def lead(brief: "NewsBrief") -> str:
     return f"{days}，{held}{heard}。{came}{chair}"
 
 
-def discussion(brief: "NewsBrief") -> str:
+def discussion(brief: NewsBrief) -> str:
     """What was asked before the meeting and at it."""
     shared, said = brief.round, ""
     if brief.opinions:
@@ -65,7 +65,7 @@ def discussion(brief: "NewsBrief") -> str:
     return said + written_on_ballots(shared, brief.on_ballots, spoken=spoken)
 
 
-def substance(brief: "NewsBrief") -> str:
+def substance(brief: NewsBrief) -> str:
     """Return the examples and main opinions that name nobody whom the brief must not."""
     shared, chosen = brief.round, brief.substance
     cited = (row for row in chosen.cited if not brief.names_barred_in(examples(shared, [row])))
@@ -73,7 +73,7 @@ def substance(brief: "NewsBrief") -> str:
     return paragraphs(examples(shared, cited), main_opinions(opinions, during=f"{discussing(shared)}中"))
 
 
-def next_steps(brief: "NewsBrief") -> str:
+def next_steps(brief: NewsBrief) -> str:
     """Return what the office typed for the year; else what the plan lays down, whatever the results are."""
     shared, words = brief.round, brief.round.words
     if typed := brief.substance.next_steps:
@@ -87,7 +87,7 @@ def next_steps(brief: "NewsBrief") -> str:
     return f"下一步，{words.vote}结果将反馈{recipient(shared.subjects, words)}{then}。"
 
 
-def outcome(brief: "NewsBrief") -> str:
+def outcome(brief: NewsBrief) -> str:
     if not brief.rated:
         return ""
     if brief.units:
@@ -101,7 +101,7 @@ def outcome(brief: "NewsBrief") -> str:
     return f"{held}，获评{grades}。" if grades else f"{held}。"
 
 
-def _reported_and_rated(brief: "NewsBrief") -> str:
+def _reported_and_rated(brief: NewsBrief) -> str:
     """As a clause, where a plan says what deputies report on and that the vote is secret."""
     shared = brief.round
     named = aspects(brief.items)
@@ -112,7 +112,7 @@ def _reported_and_rated(brief: "NewsBrief") -> str:
     return f"{spoke}，{shared.counted_voters.called}以无记名方式进行了测评"
 
 
-def _of_units(brief: "NewsBrief") -> str:
+def _of_units(brief: NewsBrief) -> str:
     vote = brief.round.words.secret_vote
     graded = "".join(f"，{name}获评“{grade}”" for name, grade in brief.units if grade)
     if all(grade for _name, grade in brief.units):
@@ -120,11 +120,11 @@ def _of_units(brief: "NewsBrief") -> str:
     return f"会议对{in_a_row(name for name, _grade in brief.units)}进行{vote}{graded}。"
 
 
-def demands(brief: "NewsBrief") -> str:
+def demands(brief: NewsBrief) -> str:
     """A leader's recorded points, without those about one subject."""
     said = paragraphs_of(brief.speeches, "leadership")
     return paragraphs(*(line for line in said if not _names_a_subject(brief, line)))
 
 
-def _names_a_subject(brief: "NewsBrief", text: str) -> bool:
+def _names_a_subject(brief: NewsBrief, text: str) -> bool:
     return any(name in text for name in brief.names)

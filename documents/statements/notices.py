@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from documents.facts import Invitation, MeetingNotice, Round
 
 
-def counted(shared: "Round", count: int) -> str:
+def counted(shared: Round, count: int) -> str:
     """3名市人大代表."""
     return f"{count}{shared.words.measure}{shared.deputies}"
 
@@ -20,7 +20,7 @@ def so_many(voters: str, due: int) -> str:
     return f"{voters}{due}人" if due else voters
 
 
-def business(notice: "MeetingNotice") -> str:
+def business(notice: MeetingNotice) -> str:
     """What the meeting is for, as a clause. A project does not speak."""
     shared, words = notice.round, notice.round.words
     subjects = counted(shared, notice.deputy_count)
@@ -33,7 +33,7 @@ def business(notice: "MeetingNotice") -> str:
     return f"听取{subjects}{words.speak}并进行{words.vote}"
 
 
-def listed(notice: "MeetingNotice") -> str:
+def listed(notice: MeetingNotice) -> str:
     """Who or what is on the agenda."""
     shared, words = notice.round, notice.round.words
     names, written = (in_a_row(row.name for row in rows) for rows in (notice.reporting, notice.written))
@@ -41,7 +41,7 @@ def listed(notice: "MeetingNotice") -> str:
     return f"{words.subject}：{names}。" + (f"其中，{written}{of_it}以书面形式{words.oral}。" if written else "")
 
 
-def attendance(notice: "MeetingNotice") -> str:
+def attendance(notice: MeetingNotice) -> str:
     """What is asked of those who vote."""
     shared, vote = notice.round, notice.round.words.vote
     voters = (shared.voters if shared.is_part else shared.all_voters).called
@@ -52,14 +52,14 @@ def attendance(notice: "MeetingNotice") -> str:
     return f"{voters}因故不能参会的，请及时告知{shared.work_office}，不得由他人代为{vote}。"
 
 
-def phones(notice: "MeetingNotice") -> str:
+def phones(notice: MeetingNotice) -> str:
     words = notice.round.words
     if notice.paper_too:
         return f"本次{words.vote}可用手机扫码投票，也可填写纸质{words.ballot}。"
     return f"本次{words.vote}使用手机扫码投票，请参加{words.vote}人员携带智能手机。"
 
 
-def speaking(notice: "MeetingNotice") -> str:
+def speaking(notice: MeetingNotice) -> str:
     """What is asked of those who report."""
     shared, words = notice.round, notice.round.words
     who = "述职代表" if shared.about_deputies else f"{words.oral}人"
@@ -69,7 +69,7 @@ def speaking(notice: "MeetingNotice") -> str:
     return f"请{who}携带{words.report}{order}{limit}{'，并认真回答提问' * notice.has_questions}。"
 
 
-def invited_to(invitation: "Invitation") -> str:
+def invited_to(invitation: Invitation) -> str:
     """Voters who hold office get a notice, so their meeting's invitations go to its guests."""
     shared, words = invitation.round, invitation.round.words
     subjects = counted(shared, invitation.deputy_count)

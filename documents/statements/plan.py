@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from documents.facts import ImplementationPlan, MobilisationNotice, Round
 
 
-def purpose(shared: "Round") -> str:
+def purpose(shared: Round) -> str:
     if shared.decides:
         return "为发扬民主，使确定的项目符合群众意愿"
     if not shared.about_deputies:
@@ -21,11 +21,11 @@ def purpose(shared: "Round") -> str:
     return f"为进一步增强人大代表履职意识和自觉接受监督意识，密切代表同{electors}的联系"
 
 
-def whom_it_covers(shared: "Round") -> str:
+def whom_it_covers(shared: Round) -> str:
     return f"{shared.year}年参加述职的{shared.deputies}" if shared.about_deputies else f"本次{shared.words.subject}"
 
 
-def who_meets(shared: "Round", *, in_constituency: bool = True) -> str:
+def who_meets(shared: Round, *, in_constituency: bool = True) -> str:
     """Who votes at the meeting. Only deputies have a constituency in which it is held."""
     vote = shared.words.vote
     if shared.by_voters:
@@ -37,7 +37,7 @@ def who_meets(shared: "Round", *, in_constituency: bool = True) -> str:
     return f"{way}由{shared.organiser}召开专题会议，{voters}参加{part}{vote}。"
 
 
-def how_to_vote(plan: "ImplementationPlan") -> str:
+def how_to_vote(plan: ImplementationPlan) -> str:
     shared, words = plan.round, plan.round.words
     own = f"{shared.voters_called}只对本选区的代表进行{words.vote}。" if plan.own_constituency else ""
     if shared.other_ballot:
@@ -51,7 +51,7 @@ def how_to_vote(plan: "ImplementationPlan") -> str:
     return own + one + (f"未选择等次的，{blank}；选择两个以上等次的，{spoilt}。" if plan.says_what_is_void else "")
 
 
-def how_results_are_told(plan: "ImplementationPlan") -> str:
+def how_results_are_told(plan: ImplementationPlan) -> str:
     shared, vote = plan.round, plan.round.words.vote
     if shared.announced:
         told = f"{vote}结果经监票人签字确认后，由主持人当场宣布。" + ("会后另行公布。" if plan.published_later else "")
@@ -66,12 +66,12 @@ def how_results_are_told(plan: "ImplementationPlan") -> str:
     return f"{told}{who}对{vote}结果有异议的，可以{when}提出。"
 
 
-def concerned(shared: "Round") -> str:
+def concerned(shared: Round) -> str:
     """Who is told a result."""
     return "代表本人" if shared.about_deputies else shared.words.party
 
 
-def how_to_prepare(plan: "ImplementationPlan") -> str:
+def how_to_prepare(plan: ImplementationPlan) -> str:
     shared, words = plan.round, plan.round.words
     if shared.decides:
         asked = f"{words.party}应当如实说明项目情况。"
@@ -81,7 +81,7 @@ def how_to_prepare(plan: "ImplementationPlan") -> str:
     return asked + (f"书面{words.report}不少于{plan.word_minimum}字。" if plan.word_minimum else "")
 
 
-def who_organises(plan: "ImplementationPlan") -> str:
+def who_organises(plan: ImplementationPlan) -> str:
     """An office without staff of its own does not work under itself."""
     shared, words = plan.round, plan.round.words
     has_staff = shared.work_office not in {shared.organiser, shared.congress}
@@ -95,7 +95,7 @@ def who_organises(plan: "ImplementationPlan") -> str:
     return f"{office}负责会务、票务和材料工作，严格按程序办事，{record}确保{words.vote}客观公正。"
 
 
-def opinions_beforehand(shared: "Round") -> str:
+def opinions_beforehand(shared: Round) -> str:
     if shared.about_deputies:
         return f"会前应当通过{shared.channels}等形式，就述职代表的履职情况广泛征求选民意见，汇总后向代表反馈。"
     return (
@@ -104,7 +104,7 @@ def opinions_beforehand(shared: "Round") -> str:
     )
 
 
-def who_is_listed(plan: "ImplementationPlan") -> str:
+def who_is_listed(plan: ImplementationPlan) -> str:
     """Follows the words that say whose deputies report."""
     if plan.chosen_by:
         return f"由{plan.chosen_by}确定。"
@@ -112,7 +112,7 @@ def who_is_listed(plan: "ImplementationPlan") -> str:
     return f"共{len(plan.reporting)}{plan.round.words.measure}{among}。名单见附件。"
 
 
-def use_of_results(plan: "ImplementationPlan") -> str:
+def use_of_results(plan: ImplementationPlan) -> str:
     """Projects that are yet to be chosen have nothing to improve."""
     shared, words = plan.round, plan.round.words
     if shared.decides:
@@ -130,11 +130,11 @@ def use_of_results(plan: "ImplementationPlan") -> str:
     return f"{words.party}应当{when}对照评议意见和自查问题制定整改措施{followed}。{last_day}\n{heed}"
 
 
-def how_to_write(shared: "Round") -> str:
+def how_to_write(shared: Round) -> str:
     return f"{shared.words.report}要实事求是、重点突出{'' if shared.decides else '，既总结成绩又查找不足'}。"
 
 
-def opinions_ahead(notice: "MobilisationNotice") -> str:
+def opinions_ahead(notice: MobilisationNotice) -> str:
     shared, words = notice.round, notice.round.words
     when, who = f"{notice.collecting}，" if notice.collecting else "", shared.voters_called if shared.by_voters else ""
     asked, check = "选民" if shared.about_deputies else "各方面", "" if shared.decides else "，对反映的问题及时自查"
@@ -144,11 +144,11 @@ def opinions_ahead(notice: "MobilisationNotice") -> str:
     )
 
 
-def each_party(shared: "Round") -> str:
+def each_party(shared: Round) -> str:
     return f"各{'位' if shared.about_deputies else ''}{shared.words.party}"
 
 
-def meeting_ahead(notice: "MobilisationNotice") -> str:
+def meeting_ahead(notice: MobilisationNotice) -> str:
     shared, words = notice.round, notice.round.words
     when = f"拟于{notice.meeting_when}" if notice.meeting_when else ""
     heard = f"由{shared.audience}听取{words.oral}并进行{words.vote}，具体时间、地点"

@@ -48,7 +48,7 @@ def problems_accounted(
     counts: ProblemCounts,
     *,
     kinds: int = 0,
-    still_open: Iterable["OpenRow"] = (),
+    still_open: Iterable[OpenRow] = (),
     has_list: bool = True,
     self_found: int = 0,
     measures_due: date | None = None,
@@ -100,7 +100,7 @@ def _resumed(count: int) -> str:
     return f"有{count}项曾在办结后因群众反映未解决，经核实恢复整改。" if count else ""
 
 
-def earlier_measures(earlier: "EarlierMeasures | None") -> str:
+def earlier_measures(earlier: EarlierMeasures | None) -> str:
     """Say what became of the items of earlier years; nothing if there were none."""
     if earlier is None:
         return ""
@@ -120,11 +120,11 @@ def earlier_measures(earlier: "EarlierMeasures | None") -> str:
     return f"{counted}。{named}{_overdue(earlier.overdue)}{_resumed(earlier.reopened)}"
 
 
-def _open_measure(row: "MeasureRow") -> str:
+def _open_measure(row: MeasureRow) -> str:
     return f"{row.name}“{_bare(row.problem)}”" + (f"（完成时限{day_words(row.due_on)}）" if row.due_on else "")
 
 
-def _open_with(row: "OpenRow") -> str:
+def _open_with(row: OpenRow) -> str:
     day = row.due_on
     return f"{row.name}{row.items}项" + (f"（完成时限{'最迟为' * row.has_earlier}{day_words(day)}）" if day else "")
 
@@ -150,7 +150,7 @@ def problems_without_sign_off(
     return note and f"注：{note}"
 
 
-def origin_of_items(shared: "Round", are_carried: Sequence[bool]) -> str:
+def origin_of_items(shared: Round, are_carried: Sequence[bool]) -> str:
     """Return the words before 的…项整改事项."""
     if are_carried and all(are_carried):
         return "往年遗留"
@@ -161,7 +161,7 @@ def item_reopened(*, disputed: bool) -> str:
     return "销号后群众提出异议，已恢复整改" if disputed else "销号后已恢复整改"
 
 
-def what_follows(report: "RectifyReport") -> str:
+def what_follows(report: RectifyReport) -> str:
     """Nothing once an item was discontinued, as when the mandate has ended."""
     shared, we = report.round, report.round.words.we
     if report.discontinued_count:

@@ -19,11 +19,11 @@ Subjects = Literal["deputy", "department", "official", "matter", "decision"]
 NAMED_UNITS = 3
 
 
-def subjects_of(shared: "Round") -> Subjects:
+def subjects_of(shared: Round) -> Subjects:
     return cast("Subjects", shared.vocabulary)
 
 
-def are_things(shared: "Round") -> bool:
+def are_things(shared: Round) -> bool:
     """Whether others speak for the subjects."""
     match kind := subjects_of(shared):
         case "deputy" | "department" | "official":
@@ -34,19 +34,19 @@ def are_things(shared: "Round") -> bool:
             assert_never(kind)
 
 
-def hall_words(shared: "Round") -> "Words":
+def hall_words(shared: Round) -> Words:
     """At a further rating the reports are about rectification."""
     if not shared.rates_again:
         return shared.words
     return replace(shared.words, speak="报告整改情况", report="整改情况报告", hearing="听取整改情况报告")
 
 
-def discussing(shared: "Round") -> str:
+def discussing(shared: Round) -> str:
     """Projects that are not begun are considered, not evaluated."""
     return "审议" if shared.decides else "评议"
 
 
-def agenda_words(words: "Words", *, decides: bool = False) -> dict[str, str]:
+def agenda_words(words: Words, *, decides: bool = False) -> dict[str, str]:
     """By the parts of a plan's sequence."""
     return {
         "investigation": ADDRESSES["investigation"],
@@ -58,7 +58,7 @@ def agenda_words(words: "Words", *, decides: bool = False) -> dict[str, str]:
     }
 
 
-def agenda_items(shared: "Round", sequence: Iterable[str]) -> tuple[str, ...]:
+def agenda_items(shared: Round, sequence: Iterable[str]) -> tuple[str, ...]:
     vote, names = shared.words.vote, agenda_words(hall_words(shared), decides=shared.decides)
     parts = dict.fromkeys((*sequence, *["leadership"] * shared.leader_remarks))
     items = [names[part] for part in parts]
@@ -72,27 +72,27 @@ def attendance(called: str, due: int, present: int | str) -> str:
     return f"应到{called}{due}人，实到{present}人"
 
 
-def listed(rows: Iterable["ReasonRow"]) -> str:
+def listed(rows: Iterable[ReasonRow]) -> str:
     return "、".join(in_a_row([row.name]) + f"（{row.reason}）" * bool(row.reason) for row in rows)
 
 
-def _so_many(shared: "Round", count: int) -> str:
+def _so_many(shared: Round, count: int) -> str:
     words = shared.words
     return f"{count}{words.measure}{words.subject if shared.decides else words.noun}"
 
 
-def voting_on(shared: "Round", count: int) -> str:
+def voting_on(shared: Round, count: int) -> str:
     """As a clause: 对10个候选项目进行票决."""
     return f"对{_so_many(shared, count)}进行{shared.words.secret_vote}"
 
 
-def of_whom_rated(shared: "Round", count: int, unrated: int) -> str:
+def of_whom_rated(shared: Round, count: int, unrated: int) -> str:
     """Return the clause that follows the `count` of those who report, if some of them are not on the ballot."""
     words = shared.words
     return f"，其中{count - unrated}{words.measure}接受{words.vote}" if 0 < unrated < count else ""
 
 
-def hearing_of(shared: "Round", count: int, names: Sequence[str] = ()) -> str:
+def hearing_of(shared: Round, count: int, names: Sequence[str] = ()) -> str:
     """As a clause: 听取3名市人大代表述职. A few units are named, if `names` are all of them."""
     words = hall_words(shared)
     if subjects_of(shared) == "department" and 0 < len(names) == count <= NAMED_UNITS:
@@ -102,16 +102,16 @@ def hearing_of(shared: "Round", count: int, names: Sequence[str] = ()) -> str:
     return f"听取{count}{words.measure}{shared.deputies}{words.speak}"
 
 
-def in_writing(shared: "Round", names: str) -> str:
+def in_writing(shared: Round, names: str) -> str:
     """As a clause."""
     return f"{names}的情况以书面形式汇报" if are_things(shared) else f"{names}以书面形式{hall_words(shared).speak}"
 
 
-def did_not_report(shared: "Round", names: str) -> str:
+def did_not_report(shared: Round, names: str) -> str:
     return f"{names}的情况未在会上汇报。" if are_things(shared) else f"{names}未在会上{hall_words(shared).speak}。"
 
 
-def met(shared: "Round", title: str = "", place: str = "") -> str:
+def met(shared: Round, title: str = "", place: str = "") -> str:
     """As a clause: who held the meeting, by its own name if that is known. A numbered meeting holds itself."""
     title, there = title or shared.meeting_title or shared.meeting_name, f"在{place}" if place else ""
     if shared.at_session:
@@ -123,13 +123,13 @@ def met(shared: "Round", title: str = "", place: str = "") -> str:
     return f"{shared.organiser}{there}召开{title.removeprefix(shared.organiser)}"
 
 
-def without_group(shared: "Round", title: str) -> str:
+def without_group(shared: Round, title: str) -> str:
     """A meeting's name, after that of the group which holds it."""
     group = shared.holding_group.removeprefix(shared.organiser.removesuffix("主席团"))
     return title.replace(shared.holding_group, "").replace(group, "") if group != "代表小组" else title
 
 
-def business(minutes: "OfMinutes") -> str:
+def business(minutes: OfMinutes) -> str:
     """The first paragraph of the 纪要."""
     shared, heard = minutes.round, [row.name for row in minutes.reporting]
     done = (
@@ -145,13 +145,13 @@ def business(minutes: "OfMinutes") -> str:
     return f"{'，'.join(filter(None, done))}。{chair}{came}。"
 
 
-def who_came(minutes: "OfMinutes") -> str:
+def who_came(minutes: OfMinutes) -> str:
     away = (("请假", minutes.on_leave), ("未到", minutes.absent))
     named = "".join(f"，{why}{len(names)}人（{'、'.join(names)}）" for why, names in away if names)
     return attendance("", minutes.due, minutes.present_count) + named
 
 
-def who_reported(minutes: "OfMinutes") -> str:
+def who_reported(minutes: OfMinutes) -> str:
     """A line for those who spoke, wrote, were silent and were left out, and for those of whom it is not recorded."""
     shared, words, spoke = minutes.round, hall_words(minutes.round), in_a_row(row.name for row in minutes.reporting)
     lines = (
@@ -164,7 +164,7 @@ def who_reported(minutes: "OfMinutes") -> str:
     return "\n".join(line for applies, line in lines if applies)
 
 
-def what_was_said(shared: "Round", spoken: Iterable["SpokenRow"]) -> str:
+def what_was_said(shared: Round, spoken: Iterable[SpokenRow]) -> str:
     """Numbered questions and comments, each with its answer in a line of its own."""
     lines, of_things = [], are_things(shared)
     for number, row in enumerate(spoken, start=1):
@@ -175,7 +175,7 @@ def what_was_said(shared: "Round", spoken: Iterable["SpokenRow"]) -> str:
     return "\n".join(lines)
 
 
-def unminuted_discussion(minutes: "OfMinutes") -> str:
+def unminuted_discussion(minutes: OfMinutes) -> str:
     """Return the sentence for questions and comments of which no word was typed; empty if the agenda has none."""
     step = agenda_words(minutes.round.words, decides=minutes.round.decides)["questions"]
     match minutes.discussion:
@@ -189,13 +189,13 @@ def unminuted_discussion(minutes: "OfMinutes") -> str:
             assert_never(minutes.discussion)
 
 
-def the_vote(minutes: "OfMinutes") -> str:
+def the_vote(minutes: OfMinutes) -> str:
     """With the results in words, for a template that has no table of them."""
     outcomes = results(minutes.round.words, minutes.outcomes) if minutes.count else ""
     return "\n".join(filter(None, (vote_held(minutes), outcomes)))
 
 
-def vote_held(minutes: "OfMinutes") -> str:
+def vote_held(minutes: OfMinutes) -> str:
     """The ballots behind the results that follow. A signed sheet does not show that the vote was secret."""
     shared, words, count = minutes.round, minutes.round.words, minutes.count
     if count is None:
@@ -205,13 +205,13 @@ def vote_held(minutes: "OfMinutes") -> str:
     return f"{secret}{ballots(words, count)}{minutes.way}{minutes.recorded}{told}"
 
 
-def opening(record: "MeetingRecord") -> str:
+def opening(record: MeetingRecord) -> str:
     agreed = "会议通过了监票人、计票人名单：" if record.officers_agreed else ""
     officers = f"{agreed}{record.officers}。" if record.officers else ""
     return "主持人报告到会人数，宣布开会。" * record.opened + officers
 
 
-def meetings_held(bulletin: "ResultBulletin") -> str:
+def meetings_held(bulletin: ResultBulletin) -> str:
     """Who met, and who was put to the vote; then who of them did not speak."""
     shared, words, several = bulletin.round, bulletin.round.words, bulletin.meetings > 1
     held = f"各代表小组召开{shared.meeting_name}" if bulletin.by_groups else met(shared, bulletin.title)

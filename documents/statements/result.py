@@ -22,17 +22,17 @@ def votes_words(counts: Mapping[str, int], abstained: int = 0, invalid: int = 0)
     return "、".join([*(f"“{grade}”{count}票" for grade, count in counts.items()), *others])
 
 
-def result(words: "Words", counts: str, grade: str) -> str:
+def result(words: Words, counts: str, grade: str) -> str:
     """Of one subject: its votes in words, and its grade if the rule gives one."""
     return f"{counts}，{words.vote}结果为“{grade}”。" if grade else f"{counts}。"
 
 
-def results(words: "Words", outcomes: Iterable["OutcomeRow"], *, title: str = "") -> str:
+def results(words: Words, outcomes: Iterable[OutcomeRow], *, title: str = "") -> str:
     """A line for each subject."""
     return "\n".join(f"{row.name}{title}：{result(words, row.counts, row.grade)}" for row in outcomes)
 
 
-def blank_results(shared: "Round", names: Iterable[str], *, graded: bool) -> str:
+def blank_results(shared: Round, names: Iterable[str], *, graded: bool) -> str:
     """For the chair's pen: a line for each subject."""
     words, form = shared.words, shared.ballot_form
     marks = shared.grades[:1] if form.kind == "choose" else shared.grades
@@ -52,39 +52,39 @@ def projects_chosen(names: Iterable[str]) -> str:
     return listed and f"经票决，确定的项目是：{listed}。"
 
 
-def the_rule(shared: "Round", rule: str) -> str:
+def the_rule(shared: Round, rule: str) -> str:
     name = "票决办法" if shared.decides else "计算办法" if shared.other_ballot else "等次认定办法"
     return f"{name}：{rule}" if rule else ""
 
 
-def recipient(subjects: str, words: "Words", *, in_letter: bool = False) -> str:
+def recipient(subjects: str, words: Words, *, in_letter: bool = False) -> str:
     """Who is told a private result."""
     if subjects == DEPUTY:
         return "您本人" if in_letter else "代表本人"
     return words.you if in_letter else words.party
 
 
-def who_tells(shared: "Round") -> str:
+def who_tells(shared: Round) -> str:
     """Return who tells a result, or nothing where the office has a part: no rule says in which body's name it does."""
     return "" if shared.work_office in shared.notified_by else shared.notified_by
 
 
-def by_whom(shared: "Round") -> str:
+def by_whom(shared: Round) -> str:
     """由代表小组组长; nothing where nobody has said who tells the result."""
     return who_tells(shared) and f"由{who_tells(shared)}"
 
 
-def _told_later(shared: "Round") -> str:
+def _told_later(shared: Round) -> str:
     told = f"会后{by_whom(shared)}向{recipient(shared.subjects, shared.words)}反馈"
     return told + "，并予以公布" * shared.published_later
 
 
-def counted_together(words: "Words") -> str:
+def counted_together(words: Words) -> str:
     """A further hall or group has no result of its own, so its papers do not say whether one was told."""
     return f"{words.vote}结果以合并计票为准。"
 
 
-def will_be_told(shared: "Round") -> str:
+def will_be_told(shared: Round) -> str:
     if shared.is_part:
         return counted_together(shared.words)
     vote = shared.words.vote
@@ -93,12 +93,12 @@ def will_be_told(shared: "Round") -> str:
     return f"{vote}结果不在现场公布，{_told_later(shared)}。"
 
 
-def announced(words: "Words", *, corrected: bool) -> str:
+def announced(words: Words, *, corrected: bool) -> str:
     """Nothing shows whether the hall heard the figures before a correction or after it."""
     return f"会上曾宣布{words.vote}结果，{AS_CORRECTED}。" if corrected else f"{words.vote}结果已当场宣布。"
 
 
-def was_told(shared: "Round", *, read_out: bool) -> str:
+def was_told(shared: Round, *, read_out: bool) -> str:
     """Of a poll. A result that was to be announced, and was not read out, gives no sentence."""
     if shared.is_part:
         return counted_together(shared.words)
@@ -107,7 +107,7 @@ def was_told(shared: "Round", *, read_out: bool) -> str:
     return f"{shared.words.vote}结果{_told_later(shared)}。"
 
 
-def was_told_to_you(shared: "Round") -> str:
+def was_told_to_you(shared: Round) -> str:
     """Of a poll, in the letter that follows the telling."""
     you = recipient(shared.subjects, shared.words, in_letter=True)
     if shared.announced and shared.is_corrected:
@@ -117,7 +117,7 @@ def was_told_to_you(shared: "Round") -> str:
     return who_tells(shared) and f"该结果{by_whom(shared)}向{you}反馈。"
 
 
-def was_told_on(words: "Words", day: date | None, *, at_meeting: bool, to: str, corrected: bool = False) -> str:
+def was_told_on(words: Words, day: date | None, *, at_meeting: bool, to: str, corrected: bool = False) -> str:
     """Of a recorded tally. `to`: who is told in private; empty where results are published."""
     if at_meeting:
         return announced(words, corrected=corrected)
@@ -131,7 +131,7 @@ def as_told_by(day: date, told: str) -> str:
     return told.replace(later[0], "") if later and date(*map(int, later.groups())) > day else told
 
 
-def after_signing(shared: "Round", *, read_out: bool = False) -> str:
+def after_signing(shared: Round, *, read_out: bool = False) -> str:
     """What becomes of the result sheet."""
     if shared.is_part or not shared.announced:
         return f"本报告单经签字后封存。{will_be_told(shared)}"

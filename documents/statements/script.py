@@ -27,23 +27,23 @@ class Passage(NamedTuple):
     words: str = ""
 
 
-def passages(script: "HostScript") -> Iterator[Passage]:
+def passages(script: HostScript) -> Iterator[Passage]:
     numbers = iter(NUMBERS)
     for passage in _parts(script, _order(script)):
         yield passage._replace(heading=f"{next(numbers)}、{passage.heading}") if passage.heading else passage
 
 
-def announcement(script: "HostScript") -> list[str]:
+def announcement(script: HostScript) -> list[str]:
     """Return the paragraphs that the chair reads once this vote is counted."""
     return _paragraphs(_result(script))
 
 
-def after_announcement(script: "HostScript") -> list[str]:
+def after_announcement(script: HostScript) -> list[str]:
     """Return the paragraphs on the run-offs that were counted, and the call for the next while a tie is open."""
     return _paragraphs(_run_offs(script))
 
 
-def after_vote(script: "HostScript") -> list[str]:
+def after_vote(script: HostScript) -> list[str]:
     """Return the paragraphs from the last result to the close. There are none while a tie is open."""
     order = _order(script)
     return [] if script.is_tied else _paragraphs(_parts(script, order[order.index("vote") + 1 :]))
@@ -53,7 +53,7 @@ def _paragraphs(part: Iterable[Passage]) -> list[str]:
     return [line for passage in part for line in passage.words.splitlines()]
 
 
-def _order(script: "HostScript") -> tuple[str, ...]:
+def _order(script: HostScript) -> tuple[str, ...]:
     before, after = (
         ("investigation",) * ("investigation" in script.speeches),
         ("pledge",) * ("pledge" in script.speeches),
@@ -62,7 +62,7 @@ def _order(script: "HostScript") -> tuple[str, ...]:
     return tuple(dict.fromkeys((*sequence, *["leadership"] * script.round.leader_remarks)))
 
 
-def _parts(script: "HostScript", order: tuple[str, ...]) -> Iterator[Passage]:
+def _parts(script: HostScript, order: tuple[str, ...]) -> Iterator[Passage]:
     """An investigation report just before the reports shares their heading, and so do speeches in a row.
 
     While a tie is open the script ends with the call for the run-off.
@@ -93,7 +93,7 @@ def _parts(script: "HostScript", order: tuple[str, ...]) -> Iterator[Passage]:
     yield Passage("结束", words=script.at_close)
 
 
-def _vote(script: "HostScript") -> Iterator[Passage]:
+def _vote(script: HostScript) -> Iterator[Passage]:
     words = script.round.words
     yield Passage(words.secret_vote, "（一）发票", words=script.at_slips)
     yield Passage(step="（二）投票", words=script.at_open_vote)
@@ -102,7 +102,7 @@ def _vote(script: "HostScript") -> Iterator[Passage]:
     yield Passage(direction=f"（{'可以休会，' * (not script.phone_only)}计票完毕后）", words=script.at_certify)
 
 
-def _result(script: "HostScript") -> Iterator[Passage]:
+def _result(script: HostScript) -> Iterator[Passage]:
     words = script.round.words
     yield Passage(direction="（监票人签字并报告后）", words=script.at_ballots)
     if not script.issued:
@@ -115,7 +115,7 @@ def _result(script: "HostScript") -> Iterator[Passage]:
         yield Passage("说明结果反馈办法", words=script.at_result)
 
 
-def _run_offs(script: "HostScript") -> Iterator[Passage]:
+def _run_offs(script: HostScript) -> Iterator[Passage]:
     """Each run-off is called, and then its result is read. Before the count, the script provides for a tie."""
     if script.may_tie and script.round.announced and not (script.issued or script.waits_for_others):
         yield from _in_case_of_a_tie(script)
@@ -129,7 +129,7 @@ def _run_offs(script: "HostScript") -> Iterator[Passage]:
         yield Passage(direction=f"（接读{name}的主持词。结果确定后，下载填好票数的主持词，宣布结果并进行其余议程）")
 
 
-def _in_case_of_a_tie(script: "HostScript") -> Iterator[Passage]:
+def _in_case_of_a_tie(script: HostScript) -> Iterator[Passage]:
     if_tied = "（如因并列不能确定结果，加读以下内容，再重复发票、投票、计票、宣布结果）"
     yield Passage(direction=if_tied + call_for_run_off(script.next_run_off))
     if script.round.decides:

@@ -55,7 +55,7 @@ def _closed(text: str) -> str:
     return text if text.endswith(("？", "！", "?", "!", "。”")) else f"{text}。"
 
 
-def examples(shared: "Round", cited: Iterable[Cited]) -> str:
+def examples(shared: Round, cited: Iterable[Cited]) -> str:
     """Return a sentence for each deputy with an example. One that names the deputy stands as it was typed."""
     sentences = []
     for name, example, _shortcoming in cited:

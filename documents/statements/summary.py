@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from documents.facts import MeetingSummary
 
 
-def parts(summary: "MeetingSummary") -> tuple[tuple[PartRow, ...], tuple[PartRow, ...]]:
+def parts(summary: MeetingSummary) -> tuple[tuple[PartRow, ...], tuple[PartRow, ...]]:
     """Those before the table of results, and those after it."""
     shared, demands = summary.round, summary.text_of("demands")
     before = (
@@ -31,7 +31,7 @@ def parts(summary: "MeetingSummary") -> tuple[tuple[PartRow, ...], tuple[PartRow
     return rows[:cut], rows[cut:]
 
 
-def _heard(summary: "MeetingSummary") -> str:
+def _heard(summary: MeetingSummary) -> str:
     bare = replace(
         summary,
         written=tuple(replace(row, reason="") for row in summary.written),
@@ -41,7 +41,7 @@ def _heard(summary: "MeetingSummary") -> str:
     return paragraphs(*paragraphs_of(summary.speeches, "investigation"), who_reported(bare))
 
 
-def _discussed(summary: "MeetingSummary") -> str:
+def _discussed(summary: MeetingSummary) -> str:
     answers = sum(bool(row.answer) for row in summary.spoken)
     is_one_open = any(row.question and not row.answer for row in summary.spoken)
     answered = f"，{summary.round.words.party}{'对部分问题' * is_one_open}作了回答"

@@ -53,7 +53,7 @@ class Published(NamedTuple):
     results: int
 
 
-def parts(report: "PresidiumReport", *, with_head_counts: bool = False) -> tuple[PartRow, ...]:
+def parts(report: PresidiumReport, *, with_head_counts: bool = False) -> tuple[PartRow, ...]:
     """Return the report's numbered parts. Results and problem counts are always generated, even beside typed text.
 
     Set `with_head_counts` to include the numbers of voters and ballots, if the opening does not give them.
@@ -93,36 +93,36 @@ def parts(report: "PresidiumReport", *, with_head_counts: bool = False) -> tuple
     )
 
 
-def _guests(report: "PresidiumReport") -> str:
+def _guests(report: PresidiumReport) -> str:
     return f"{'、'.join(report.guests)}应邀到会。" if report.guests else ""
 
 
-def _work_done(report: "PresidiumReport") -> str:
+def _work_done(report: PresidiumReport) -> str:
     """Return the part on what the deputies did, or "" if only the topics of their reports are known."""
     who = f"{report.deputy_count}名代表"
     done = duty_done(who, report.duty) + examples(report.round, report.substance.cited)
     return done and reported_on(report.items, report.deputy_count) * report.is_of_a_hearing + done
 
 
-def _hearing(report: "PresidiumReport", ballots: str) -> str:
+def _hearing(report: PresidiumReport, ballots: str) -> str:
     """Return the paragraphs on a committee's hearing: the vote, the opinions given, and what followed."""
     voted = _at_the_meeting(replace(report, voiced=0, on_ballots=0))
     said = main_opinions(report.substance.opinions, during="评议中") + _comments(report)
     return paragraphs(voted + _results(report, ballots), said, _followed_up(report), _after_the_results(report))
 
 
-def _comments(report: "PresidiumReport") -> str:
+def _comments(report: PresidiumReport) -> str:
     """Return what leaders said, unless it could give a private result away."""
     return "" if report.unnamed else paragraphs(*dict.fromkeys(paragraphs_of(report.comments, "leadership")))
 
 
-def use_of_results(report: "PresidiumReport") -> str:
+def use_of_results(report: PresidiumReport) -> str:
     is_stated = report.use_of_result and report.rated_count
     use = f"{report.round.words.vote}结果作为{report.use_of_result}。" if is_stated else ""
     return use + commendation.chosen(report.outstanding)
 
 
-def _referred_or_set_aside(report: "PresidiumReport") -> str:
+def _referred_or_set_aside(report: PresidiumReport) -> str:
     """Return the sentence on problems that were referred or set aside, and so are missing from the problem counts."""
     ends = referred_among(report.problems_referred, report.problems_set_aside)
     return ends and f"各方面提出的问题和建议共{report.problems_raised}条{ends}。"
@@ -133,7 +133,7 @@ def _percent(part: int, whole: int) -> str:
     return f"{tenths // 10}.{tenths % 10}".removesuffix(".0") + "%"
 
 
-def _who_reported(report: "PresidiumReport") -> str:
+def _who_reported(report: PresidiumReport) -> str:
     """Return who reported: deputies by number, share and level, or a few departments by name."""
     count, coverage = report.deputy_count, report.coverage
     if subjects_of(report.round) == "department" and 0 < len(report.results) == report.rated_count <= NAMED_UNITS:
@@ -152,7 +152,7 @@ def _who_reported(report: "PresidiumReport") -> str:
     return f"{seated}{when}述职{count}名{share}{levels and '，其中'}{levels}。"
 
 
-def _whole_year(report: "PresidiumReport") -> str:
+def _whole_year(report: PresidiumReport) -> str:
     stated = report.stated
     held = _counted((("召开代表述职会议{}场", stated.meetings), ("参加评议的选民{}人次", stated.voters)))
     said = held and f"全年{held}。"
@@ -172,7 +172,7 @@ def _counted(figures: tuple[tuple[str, int | None], ...]) -> str:
     return "，".join(words.replace("{}", str(count), 1) for words, count in figures if count)
 
 
-def _term_coverage(report: "PresidiumReport") -> str:
+def _term_coverage(report: PresidiumReport) -> str:
     coverage = report.coverage
     if not coverage:
         return ""
@@ -188,7 +188,7 @@ def _term_coverage(report: "PresidiumReport") -> str:
     return said
 
 
-def methods(report: "PresidiumReport") -> str:
+def methods(report: PresidiumReport) -> str:
     """Return the section on methods (主要做法): what is recorded as done before, at and after the meeting."""
     if report.is_of_a_hearing:
         return ""
@@ -206,7 +206,7 @@ def methods(report: "PresidiumReport") -> str:
     return paragraphs(*(lead + said for lead, (_lead, said) in zip(leads, done, strict=True)))
 
 
-def _before_the_meeting(report: "PresidiumReport") -> str:
+def _before_the_meeting(report: PresidiumReport) -> str:
     done = {
         "调查研究": report.investigated,
         "撰写报告": report.handed_in or report.all_reviewed,
@@ -215,15 +215,15 @@ def _before_the_meeting(report: "PresidiumReport") -> str:
     return "会前" * (not report.has_late_opinion) + "、".join(step for step, count in done.items() if count)
 
 
-def _speakers(report: "PresidiumReport") -> str:
+def _speakers(report: PresidiumReport) -> str:
     return "代表" if report.round.about_deputies else report.round.words.party
 
 
-def _spoke(report: "PresidiumReport") -> bool:
+def _spoke(report: PresidiumReport) -> bool:
     return not (report.written or report.silent or are_things(report.round))
 
 
-def _at_the_meeting(report: "PresidiumReport") -> str:
+def _at_the_meeting(report: PresidiumReport) -> str:
     """Return what happened at the meeting. The vote is called secret unless a tally sheet is the only evidence."""
     shared, words = report.round, report.round.words
     if not report.rated_count:
@@ -239,12 +239,12 @@ def _at_the_meeting(report: "PresidiumReport") -> str:
     return voted + voiced + written_on_ballots(shared, report.on_ballots, spoken=spoken)
 
 
-def _is_fed_back(report: "PresidiumReport") -> bool:
+def _is_fed_back(report: PresidiumReport) -> bool:
     shared = report.round
     return report.all_told and not (shared.announced or report.all_told_in_hall)
 
 
-def _followed_up(report: "PresidiumReport") -> str:
+def _followed_up(report: PresidiumReport) -> str:
     shared, words, said = report.round, report.round.words, ""
     whom = words.measure + _speakers(report)
     if _is_fed_back(report):
@@ -261,27 +261,27 @@ def _followed_up(report: "PresidiumReport") -> str:
     return said
 
 
-def _in_the_year(report: "PresidiumReport", day: date) -> str:
+def _in_the_year(report: PresidiumReport, day: date) -> str:
     return day_words(day).removeprefix(f"{report.round.year}年")
 
 
-def effects(report: "PresidiumReport") -> str:
+def effects(report: PresidiumReport) -> str:
     """Return the section on effects (取得的成效), which is empty unless all problems were solved."""
     return "评议中提出的问题，已全部整改到位。" * _all_solved(report)
 
 
-def _all_solved(report: "PresidiumReport") -> bool:
+def _all_solved(report: PresidiumReport) -> bool:
     if report.stated.problems:
         raised, solved = report.stated.problems
         return bool(raised) and solved == raised
     return report.closed == report.problems > report.brought
 
 
-def _named_problems(report: "PresidiumReport") -> tuple[str, ...]:
+def _named_problems(report: PresidiumReport) -> tuple[str, ...]:
     return report.main_problems[:NAMED_PROBLEMS] if report.measures else report.main_problems
 
 
-def main_problems(report: "PresidiumReport") -> str:
+def main_problems(report: PresidiumReport) -> str:
     """Return the main opinions where the office chose any, and else the first problems of its lists."""
     if report.substance.opinions:
         return "" if report.is_of_a_hearing else main_opinions(report.substance.opinions, during="评议中")
@@ -289,7 +289,7 @@ def main_problems(report: "PresidiumReport") -> str:
     return f"查找出的问题主要有：{'；'.join(named)}{'等' * (named != report.main_problems)}。" if named else ""
 
 
-def next_steps(report: "PresidiumReport") -> str:
+def next_steps(report: PresidiumReport) -> str:
     """Return the section on next steps (下一步打算).
 
     The general sentence on using the results follows any private results, good or poor, so that it reveals none.
@@ -312,7 +312,7 @@ def next_steps(report: "PresidiumReport") -> str:
     )
 
 
-def _poor(report: "PresidiumReport") -> str:
+def _poor(report: PresidiumReport) -> str:
     names: dict[str, list[str]] = {}
     for row in report.poor:
         why = f"被评为“{row.grade}”" if row.grade else "排名靠后" if row.is_last else "得票情况较差"
@@ -320,12 +320,12 @@ def _poor(report: "PresidiumReport") -> str:
     return "".join(f"{why}的有：{in_a_row(named)}。" for why, named in names.items())
 
 
-def meetings_held(report: "PresidiumReport") -> str:
+def meetings_held(report: PresidiumReport) -> str:
     """Return the sentences on who held which meetings, who voted, and how many ballots were cast."""
     return occasion(report) + _voters_present(report) + _ballots_cast(report)
 
 
-def occasion(report: "PresidiumReport") -> str:
+def occasion(report: PresidiumReport) -> str:
     """Return the opening sentence: who held which meetings, and for what purpose."""
     shared, words = report.round, report.round.words
     if not report.rated_count and report.stated.reported:
@@ -345,18 +345,18 @@ def occasion(report: "PresidiumReport") -> str:
     return f"{basis}{day}{holder}{where}召开{name}，{_business(report)}。"
 
 
-def _groups(report: "PresidiumReport") -> str:
+def _groups(report: PresidiumReport) -> str:
     """Return the phrase for the groups that held meetings, with their number if each held exactly one."""
     groups = {row.group for row in report.results}
     is_known = all(groups) and not report.unnamed and len(groups) == report.meetings > 1
     return f"{f'{len(groups)}个' if is_known else '各'}代表小组分别"
 
 
-def _convener(report: "PresidiumReport") -> str:
+def _convener(report: PresidiumReport) -> str:
     return "常委会" if report.to_convener and report.round.approver == "常委会" else report.round.organiser
 
 
-def _voters_present(report: "PresidiumReport") -> str:
+def _voters_present(report: PresidiumReport) -> str:
     shared = report.round
     if not (report.rated_count and report.issued):
         return ""
@@ -369,14 +369,14 @@ def _voters_present(report: "PresidiumReport") -> str:
     return f"{shared.counted_halls or scope}{came}。{session_fell_short(shared, report.due, report.present)}"
 
 
-def _ballots_cast(report: "PresidiumReport") -> str:
+def _ballots_cast(report: PresidiumReport) -> str:
     if not (report.rated_count and report.issued):
         return ""
     ballots = f"发出{report.round.words.ballot}{report.issued}张，收回{report.returned}张"
     return f"{'共' * (report.meetings > 1)}{ballots}，其中有效票{report.valid}张。"
 
 
-def _business(report: "PresidiumReport") -> str:
+def _business(report: PresidiumReport) -> str:
     shared, words = report.round, report.round.words
     if shared.subjects == MATTER:
         return voting_on(shared, report.rated_count)
@@ -386,7 +386,7 @@ def _business(report: "PresidiumReport") -> str:
     return f"{subjects}{to_whom}{words.speak}{rated}"
 
 
-def course(report: "PresidiumReport") -> str:
+def course(report: PresidiumReport) -> str:
     """Return one paragraph from the opinions to the results, for a template without the numbered parts."""
     done = report.text_of("methods").replace("\n", "")
     if report.is_of_a_hearing and not done:
@@ -394,7 +394,7 @@ def course(report: "PresidiumReport") -> str:
     return done + _deliveries(report) + _results(report) + _pending(report)
 
 
-def _prepared(report: "PresidiumReport") -> str:
+def _prepared(report: PresidiumReport) -> str:
     shared, words = report.round, report.round.words
     said = f"组织调查，形成调查报告{report.investigated}份。" if report.investigated else ""
     if report.all_reviewed:
@@ -413,7 +413,7 @@ def _prepared(report: "PresidiumReport") -> str:
     return said
 
 
-def _about_whom(report: "PresidiumReport") -> str:
+def _about_whom(report: PresidiumReport) -> str:
     """Return how many opinions are about subjects who left the list. The papers of a meeting do not count those."""
     words, others = report.round.words, report.opinions - report.about_absent
     if not report.about_absent:
@@ -424,13 +424,13 @@ def _about_whom(report: "PresidiumReport") -> str:
     return f"上述意见中，{others}条涉及{whom}，{report.about_absent}条涉及未参加的{words.noun}。"
 
 
-def _pending(report: "PresidiumReport") -> str:
+def _pending(report: PresidiumReport) -> str:
     words, pending = report.round.words, "票决" if report.round.decides else "评议"
     is_known = report.waiting and report.stated.reported < report.deputy_count + report.waiting
     return f"尚有{report.waiting}{words.measure}{words.noun}待{pending}。" if is_known else ""
 
 
-def _deliveries(report: "PresidiumReport") -> str:
+def _deliveries(report: PresidiumReport) -> str:
     words, said = report.round.words, ""
     # it is known how everybody reported
     if report.oral and report.oral + len(report.written) >= report.deputy_count and not report.all_spoke:
@@ -444,12 +444,12 @@ def _deliveries(report: "PresidiumReport") -> str:
     return said
 
 
-def _names_or_count(report: "PresidiumReport", rows: "tuple[DeferredRow, ...]") -> str:
+def _names_or_count(report: PresidiumReport, rows: tuple[DeferredRow, ...]) -> str:
     """Return the names and reasons, or only their number if a name could reveal a private result."""
     return f"{len(rows)}{report.round.words.counted}" if report.unnamed else f"：{_with_reasons(rows)}"
 
 
-def _results(report: "PresidiumReport", ballots: str = "") -> str:
+def _results(report: PresidiumReport, ballots: str = "") -> str:
     """Return the paragraph on results: first the outcome, then the votes and the rule behind it."""
     if not report.rated_count:
         return ""
@@ -474,7 +474,7 @@ def _results(report: "PresidiumReport", ballots: str = "") -> str:
     return said + f"{'具名报送' if report.has_private_names else '已公布'}的结果见{annex}。" * bool(report.results)
 
 
-def _why_unlisted(report: "PresidiumReport") -> str:
+def _why_unlisted(report: PresidiumReport) -> str:
     """Return the sentence on why a report to an outside body has neither results nor a count of grades."""
     shared, vote = report.round, report.round.words.vote
     if report.results or report.grade_summary:
@@ -485,7 +485,7 @@ def _why_unlisted(report: "PresidiumReport") -> str:
     return f"{vote}结果{why}，不在本报告中列出。"
 
 
-def _votes_in_all(report: "PresidiumReport") -> str:
+def _votes_in_all(report: PresidiumReport) -> str:
     """Return the total votes for each grade, and the share of the better half of the grades.
 
     Return "" if any result is private, because the totals could reveal it.
@@ -509,7 +509,7 @@ def _votes_in_all(report: "PresidiumReport") -> str:
     return f"总计{votes.total()}票次{without}：{'；'.join(filter(None, (top, rest)))}。" if votes.total() else ""
 
 
-def _best_and_worst(report: "PresidiumReport") -> str:
+def _best_and_worst(report: PresidiumReport) -> str:
     """Return how many deputies got the top grade from all voters, and how many got good grades from at most half.
 
     This is said only in a hearing's report that has no summary of overall grades.
@@ -529,7 +529,7 @@ def _best_and_worst(report: "PresidiumReport") -> str:
     return said and f"{said}。"
 
 
-def _told(report: "PresidiumReport") -> str:
+def _told(report: PresidiumReport) -> str:
     """Return how the results were told, or "" if all were told in private, which the section on methods says."""
     shared, words = report.round, report.round.words
     if _is_fed_back(report) and not shared.is_corrected:
@@ -545,7 +545,7 @@ def _told(report: "PresidiumReport") -> str:
     return "结果均已宣布。" if report.counted_by_hand else announced(words, corrected=False)
 
 
-def _published(report: "PresidiumReport") -> str:
+def _published(report: PresidiumReport) -> str:
     words, said = report.round.words, ""
     for day, way, count in report.publications:
         whose = f"{count}{words.measure}{words.noun}的" * (count < report.rated_count)
@@ -554,17 +554,17 @@ def _published(report: "PresidiumReport") -> str:
     return said
 
 
-def _after_the_results(report: "PresidiumReport") -> str:
+def _after_the_results(report: PresidiumReport) -> str:
     objections = (_objection(report, row) for row in report.objections)
     return paragraphs(report.rated_again, *objections, report.correction)
 
 
-def exceptions(report: "PresidiumReport") -> str:
+def exceptions(report: PresidiumReport) -> str:
     """Return the paragraphs on changes to the list of deputies, and on each objection."""
     return paragraphs(_changes_to_the_list(report), _after_the_results(report))
 
 
-def _changes_to_the_list(report: "PresidiumReport") -> str:
+def _changes_to_the_list(report: PresidiumReport) -> str:
     shared, words = report.round, report.round.words
     deferred = f"未参加本次{words.vote}" if report.title else f"缓期{words.oral}"
     withdrawn = f"因{'代表资格终止' if shared.about_deputies else '情况变化'}不再参加{words.review}"
@@ -585,7 +585,7 @@ def _changes_to_the_list(report: "PresidiumReport") -> str:
     return paragraphs(report.joined_note, *left)
 
 
-def joined_said(meetings: "tuple[JoinedMeeting, ...]", others: int) -> str:
+def joined_said(meetings: tuple[JoinedMeeting, ...], others: int) -> str:
     """Return the sentences on single meetings that count in the year.
 
     `others` is the number of deputies who reported at the yearly plan's own meetings.
@@ -601,11 +601,11 @@ def joined_said(meetings: "tuple[JoinedMeeting, ...]", others: int) -> str:
     return said and f"{said}全年共{others + sum(len(meeting.rows) for meeting in meetings)}名代表述职。"
 
 
-def _joined_count(report: "PresidiumReport") -> int:
+def _joined_count(report: PresidiumReport) -> int:
     return sum(len(meeting.rows) for meeting in report.joined)
 
 
-def _objection(report: "PresidiumReport", row: "ObjectionRow") -> str:
+def _objection(report: PresidiumReport, row: ObjectionRow) -> str:
     words = report.round.words
     named = row.name + ("的责任单位" if report.subjects == MATTER else words.title)
     who = named if row.name else f"一{words.measure}{words.party}"
@@ -615,7 +615,7 @@ def _objection(report: "PresidiumReport", row: "ObjectionRow") -> str:
     return f"{raised}已于{day_words(row.answered_on)}答复{f'：{row.answer}' if row.answer else ''}。"
 
 
-def table_title(report: "PresidiumReport") -> str:
+def table_title(report: PresidiumReport) -> str:
     shared, vote = report.round, report.round.words.vote
     if report.title:
         return f"{report.title.removesuffix(vote)}{vote}情况表"
@@ -623,5 +623,5 @@ def table_title(report: "PresidiumReport") -> str:
     return f"{shared.year}年{about.removesuffix(vote)}{vote}情况表"
 
 
-def _with_reasons(rows: "tuple[DeferredRow, ...]") -> str:
+def _with_reasons(rows: tuple[DeferredRow, ...]) -> str:
     return "、".join(in_a_row([row.name]) + f"（{row.reason}）" * bool(row.reason) for row in rows)

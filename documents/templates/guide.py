@@ -32,7 +32,7 @@ class PlaceholderHelp:
     meaning: str
     use: Use
     example: str = ""
-    inside: tuple["PlaceholderHelp", ...] = ()
+    inside: tuple[PlaceholderHelp, ...] = ()
 
     @property
     def written(self) -> str:

@@ -6,6 +6,7 @@ something of a new name gets it from `given`.
 
 import importlib
 import inspect
+from annotationlib import Format
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from copy import copy
@@ -220,7 +221,11 @@ def given(people: People) -> dict[str, Any]:
 
 def told(stage: str, name: str, action: Callable[..., object], known: dict[str, Any]) -> dict[str, Any]:
     """What this action needs, out of all that is known: copies, as an action may delete a row and is then undone."""
-    parameters = [p for p in inspect.signature(action).parameters.values() if p.kind is not p.VAR_KEYWORD]
+    parameters = [
+        p
+        for p in inspect.signature(action, annotation_format=Format.STRING).parameters.values()
+        if p.kind is not p.VAR_KEYWORD
+    ]
     facts = {p.name: copy(known[p.name]) for p in parameters if p.name != "by" and p.default is p.empty}
     fitting: dict[str, dict[str, Any]] = {
         "withdraw_final": {"plan": known["plan"]},
@@ -244,7 +249,7 @@ def changed_by(people: People, known: dict[str, Any]) -> set[str]:
     for stage, name, action in tried:
         for by in everybody:
             facts = told(stage, name, action, known)
-            if "by" in inspect.signature(action).parameters:
+            if "by" in inspect.signature(action, annotation_format=Format.STRING).parameters:
                 facts["by"] = by
             with suppress(Refusal), transaction.atomic():
                 with writes() as written:

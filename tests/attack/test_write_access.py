@@ -115,7 +115,7 @@ def test_nobody_gets_one_ballot_opened_alone(hall: Callable[..., Hall]) -> None:
     [(Ballot.objects.filter(grade=0), {"grade": 2}), (Question.objects.filter(number=1), {"title": "另一位代表"})],
 )
 def test_opened_ballots_cannot_be_changed_before_they_are_certified(
-    hall: Callable[..., Hall], rows: "QuerySet[Any]", bent: dict[str, Any]
+    hall: Callable[..., Hall], rows: QuerySet[Any], bent: dict[str, Any]
 ) -> None:
     """He changes grades or exchanges names, and all figures and digests in the database with them."""
     room = hall().print().hand_out(30).open()

@@ -6,8 +6,6 @@ A meeting of a standing committee on one computer, as `manage.py serve` starts i
 the wall every second. A time is that of the press and of the page that comes after it, as the clerk waits for both.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 import tempfile

@@ -12,8 +12,6 @@ A laptop is measured as shipped: `serve` on SQLite with its background work, and
 At the end the box is asked whether it holds what was acknowledged: no ballot lost, none double.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -56,7 +56,7 @@ FROM roster_mandate m WHERE m.term_id = %s
 """
 
 
-def members() -> "dict[str, Membership]":
+def members() -> dict[str, Membership]:
     """Who looks at the pages: an organiser and a deputy of the city, and the same of the small congress."""
     from evaluation.base.roster.models import Membership  # noqa: PLC0415 - after django.setup()
 
@@ -66,7 +66,7 @@ def members() -> "dict[str, Membership]":
 
 
 @contextmanager
-def city() -> "Iterator[dict[str, Membership]]":
+def city() -> Iterator[dict[str, Membership]]:
     """Set the product up on the data, which is made if it is not kept; give `members`."""
     with tempfile.TemporaryDirectory() as throwaway:
         set_up(Path(os.environ.get("BENCH_DATA", throwaway)))
@@ -90,7 +90,7 @@ def _make() -> None:
     age_database()
 
 
-def _fill(congress: "Congress", term: "Term", by: "Membership", deputies: int) -> None:
+def _fill(congress: Congress, term: Term, by: Membership, deputies: int) -> None:
     """Two terms of five years with the same deputies."""
     from django.db import connection, transaction  # noqa: PLC0415 - after django.setup()
 
@@ -121,7 +121,7 @@ def _fill(congress: "Congress", term: "Term", by: "Membership", deputies: int) -
             _year(cursor, congress, before if year <= this_year - 5 else term, by, year)
 
 
-def _year(cursor: object, congress: "Congress", term: "Term", by: "Membership", year: int) -> None:
+def _year(cursor: object, congress: Congress, term: Term, by: Membership, year: int) -> None:
     from evaluation.base.roster.models import Mandate  # noqa: PLC0415
     from evaluation.work.duty.attendance.sums import sum_up_years  # noqa: PLC0415
     from evaluation.work.duty.models import Activity, Month  # noqa: PLC0415 - after django.setup()
@@ -153,7 +153,7 @@ def _year(cursor: object, congress: "Congress", term: "Term", by: "Membership", 
         run(SCORES, [congress.pk, year, term.pk])
 
 
-def compare(pages: "Iterable[tuple[str, Callable[[Membership], str]]]", who: "dict[str, Membership]") -> bool:
+def compare(pages: Iterable[tuple[str, Callable[[Membership], str]]], who: dict[str, Membership]) -> bool:
     """Open each page (who, address) in the city and in the small congress by turns; return whether all are quick.
 
     The share by which a page is slower where everything is larger depends on no machine; milliseconds do.

@@ -24,7 +24,7 @@ ROUNDS, DEPUTIES, ALONE = 3, 400, 30
 LIMIT = 1.0  # all at once must not be slower than one by one
 
 
-def plan_of(year: int, people: int) -> "Plan":
+def plan_of(year: int, people: int) -> Plan:
     """A running plan of a congress of its own with so many deputies, each with an open problem of last year."""
     from evaluation.base.roster.models import Congress, Deputy, Mandate, Term  # noqa: PLC0415
     from evaluation.cycle.plan.models import Assessment  # noqa: PLC0415 - after django.setup()
@@ -45,7 +45,7 @@ def plan_of(year: int, people: int) -> "Plan":
     return plan
 
 
-def at_once(plan: "Plan") -> float:
+def at_once(plan: Plan) -> float:
     from workflows.flows import CycleFlow  # noqa: PLC0415
     from workflows.jobs.run import run_due  # noqa: PLC0415
 
@@ -55,7 +55,7 @@ def at_once(plan: "Plan") -> float:
     return time.perf_counter() - started
 
 
-def alone(assessments: Iterable["Assessment"]) -> float:
+def alone(assessments: Iterable[Assessment]) -> float:
     """The median of single starts."""
     from django.db import transaction  # noqa: PLC0415
 

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from evaluation.base.roster.models import Membership
 
 
-def last_activity(who: "Membership") -> str:
+def last_activity(who: Membership) -> str:
     """The page of the activity that was held last."""
     from django.urls import reverse  # noqa: PLC0415 - after django.setup()
 
@@ -24,7 +24,7 @@ def last_activity(who: "Membership") -> str:
     return reverse("activity", args=[Activity.objects.filter(congress=who.congress_id).latest("begins_at").code])
 
 
-def page(name: str, query: str = "") -> "Callable[[Membership], str]":
+def page(name: str, query: str = "") -> Callable[[Membership], str]:
     from django.urls import reverse  # noqa: PLC0415 - after django.setup()
 
     return lambda _who: reverse(name) + query

@@ -7,8 +7,6 @@ turns with the polls and without them: their 99th percentile with polls is what 
 turn has no polls, but another hall closes and counts its vote every second.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

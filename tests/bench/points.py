@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 MINUTES = 10  # at most, for two million attendances
 
 
-def count(by: "Membership") -> float:
+def count(by: Membership) -> float:
     """Adopt a table, if there is none, and bring the ledger of this year up to date; return the minutes."""
     from django.utils import timezone  # noqa: PLC0415 - after django.setup()
 
@@ -42,13 +42,13 @@ def count(by: "Membership") -> float:
     return minutes
 
 
-def appraisal(who: "Membership") -> str:
+def appraisal(who: Membership) -> str:
     from django.urls import reverse  # noqa: PLC0415 - after django.setup()
 
     return reverse("appraisal", args=[who.congress.appraisals.get().code])
 
 
-def duty_file(who: "Membership") -> str:
+def duty_file(who: Membership) -> str:
     from django.urls import reverse  # noqa: PLC0415 - after django.setup()
 
     from evaluation.base.roster.models import Mandate  # noqa: PLC0415

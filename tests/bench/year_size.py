@@ -29,7 +29,7 @@ LATER = timedelta(days=220)  # seven months
 OF_THE_OFFICE = ("auth_", "django_", "roster_")  # there without any evaluation
 
 
-def in_each_town(field: "models.Field[Any, Any]", towns: int) -> str:
+def in_each_town(field: models.Field[Any, Any], towns: int) -> str:
     """SQL for the value of a column in the copy for `town`: as long as the original, but with keys of its own."""
     column = f'"{field.column}"'
     if isinstance(field, models.CharField) and (field.unique or vars(field)["db_index"]):

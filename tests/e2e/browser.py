@@ -142,7 +142,7 @@ class Visitor:
 
     # -- what a person does -------------------------------------------------------------------
 
-    def opens(self, path: str) -> "Visitor":
+    def opens(self, path: str) -> Visitor:
         address = self.home + path if path.startswith("/") else path
         for pause in (500, 2000, None):
             try:
@@ -155,17 +155,17 @@ class Visitor:
                 self.page.wait_for_load_state("load")
         return self.looks()
 
-    def presses(self, words: str, *, within: Locator | None = None) -> "Visitor":
+    def presses(self, words: str, *, within: Locator | None = None) -> Visitor:
         """A button or link by its words (a part of them is enough); waits for what comes."""
         self.control(words, within=within).click()
         self.page.wait_for_load_state("load")
         return self.looks()
 
-    def writes(self, label: str, words: str) -> "Visitor":
+    def writes(self, label: str, words: str) -> Visitor:
         self.page.get_by_label(label).first.fill(words)
         return self
 
-    def chooses(self, label: str, words: str | None = None) -> "Visitor":
+    def chooses(self, label: str, words: str | None = None) -> Visitor:
         """Tick a box or a circle by its words, or pick `words` from the list named `label`."""
         field = self.page.get_by_label(label).first
         if words is None:
@@ -174,7 +174,7 @@ class Visitor:
             field.select_option(label=words)
         return self
 
-    def ticks_all(self) -> "Visitor":
+    def ticks_all(self) -> Visitor:
         """Tick the one column of a sheet that has a tick in its heading."""
         self.page.locator("[data-ticks-all]").check()
         return self
@@ -186,11 +186,11 @@ class Visitor:
 
     # -- what a person sees -------------------------------------------------------------------
 
-    def sees(self, words: str) -> "Visitor":
+    def sees(self, words: str) -> Visitor:
         assert words in self.text, f"{words!r} is not on {self.page.url}:\n{self.text[:2000]}"
         return self
 
-    def sees_not(self, words: str) -> "Visitor":
+    def sees_not(self, words: str) -> Visitor:
         assert words not in self.text, f"{words!r} is on {self.page.url}"
         return self
 
@@ -206,7 +206,7 @@ class Visitor:
 
     # -- what must be true of every page ------------------------------------------------------
 
-    def looks(self) -> "Visitor":
+    def looks(self) -> Visitor:
         """Check the page that is open now, and what happened on the way to it."""
         self._comes_to_rest()
         for _ in range(3):
@@ -228,7 +228,7 @@ class Visitor:
                 break
         self.page.wait_for_load_state("load")
 
-    def _checks(self) -> "Visitor":
+    def _checks(self) -> Visitor:
         self.leaves()
         self.passed.append(urlsplit(self.page.url).path)
         weight, kinds, ill_sized = json.loads(self.page.evaluate(MEASURES))

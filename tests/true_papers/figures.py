@@ -37,7 +37,7 @@ class Reader:
         self.faults: list[str] = []
         self.told: set[str] = set()  # the subjects whose figures it gives
 
-    def read(self) -> "Reader":
+    def read(self) -> Reader:
         heading: list[str] = []
         for line in self.text.lines:
             self.line = line

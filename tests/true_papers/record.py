@@ -48,7 +48,7 @@ class Heads:
     def valid(self) -> int:
         return self.returned - self.invalid
 
-    def __add__(self, other: "Heads") -> "Heads":
+    def __add__(self, other: Heads) -> Heads:
         return Heads(*(getattr(self, name) + getattr(other, name) for name in self.__slots__))
 
 

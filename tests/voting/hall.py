@@ -1,7 +1,5 @@
 """A vote of thirty people about three deputies, with a method for each step."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 

@@ -94,15 +94,15 @@ class Web:
         os.killpg(self.process.pid, signal.SIGKILL)
         self.process.wait()
 
-    def cast(self, vote: "Vote", ballot: dict[str, Any]) -> str:
+    def cast(self, vote: Vote, ballot: dict[str, Any]) -> str:
         """The code of the answer; "lost" when none came."""
         try:
             reply = json.loads(self.post(vote, json.dumps(ballot["message"]), "application/json"))
-        except (OSError, HTTPException, json.JSONDecodeError):  # no answer, or the page about a fault
+        except OSError, HTTPException, json.JSONDecodeError:  # no answer, or the page about a fault
             return "lost"
         return "counted" if reply.get("counted") else str(reply["code"])
 
-    def post(self, vote: "Vote", body: str, content_type: str, query: str = "") -> str:
+    def post(self, vote: Vote, body: str, content_type: str, query: str = "") -> str:
         line = HTTPConnection("127.0.0.1", self.port, timeout=60)
         try:
             line.request("POST", f"/v/{vote.code}/cast/{query}", body, {"Content-Type": content_type})

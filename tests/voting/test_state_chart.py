@@ -252,7 +252,7 @@ class Walker:
         slip = self.room.slips[place]
         try:
             self.room.cast(slip, marks, trackers=[new_tracker() for _ in range(3)])
-        except (SlipNotOpen, SlipClosed):
+        except SlipNotOpen, SlipClosed:
             assert self.poll.state != State.OPEN or slip not in self.cast_slips
         except SpentSlip:
             assert slip in self.cast_slips

@@ -5,8 +5,6 @@ each committed step. The command `serve` reads further commands from standard in
 time.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys
@@ -140,7 +138,7 @@ def finish(code: str) -> None:
     count_poll(poll=poll, by=officer(poll, Role.CHIEF))
     try:
         keys.box_key(code)
-    except (KeyMissing, KeysUnreachable):  # no holder that is still running has it
+    except KeyMissing, KeysUnreachable:  # no holder that is still running has it
         key_left = False
     else:
         key_left = True

@@ -1,6 +1,7 @@
 """What the walker passes to an action besides its row and `by`."""
 
 import inspect
+from annotationlib import Format
 from collections.abc import Callable
 from datetime import time, timedelta
 from functools import cache
@@ -138,12 +139,12 @@ class Arguments:
     def missing(self, action: Action) -> list[str]:
         known = self.by_name | self.by_action.get(action, {})
         others = _required(action)[1:]
-        return [one.name for one in others if one.name not in known and one.annotation not in {str, "str"}]
+        return [one.name for one in others if one.name not in known and one.annotation != "str"]
 
 
 @cache
 def _required(action: Action) -> list[inspect.Parameter]:
-    parameters = inspect.signature(action).parameters.values()
+    parameters = inspect.signature(action, annotation_format=Format.STRING).parameters.values()
     return [one for one in parameters if one.name != "by" and one.default is one.empty and one.kind is one.KEYWORD_ONLY]
 
 

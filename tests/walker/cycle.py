@@ -4,7 +4,7 @@ from dataclasses import fields
 from datetime import timedelta
 from functools import cached_property
 from itertools import count
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import Model
 from django.utils import timezone
@@ -51,8 +51,6 @@ from tests.evaluation.cycle.meeting.hall import Hall
 from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.factories import open_report
 from tests.people import People, join, make_deputy, make_user
-
-M = TypeVar("M", bound=Model)
 
 
 class Cast:
@@ -322,7 +320,7 @@ class Cycle:
         return hall.do("scrutineers", "box").speak().hand_out().do("slips").vote(*["00"] * 7).certify().fresh()
 
 
-def update(row: M, **values: object) -> M:
+def update[M: Model](row: M, **values: object) -> M:
     type(row)._base_manager.filter(pk=row.pk).update(**values)
     row.refresh_from_db()
     return row

@@ -11,7 +11,7 @@ from itertools import islice
 from random import Random
 from traceback import walk_tb
 from types import FunctionType
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db import connection, transaction
 from django.db.models import Model
@@ -27,7 +27,6 @@ from tests.walker.cycle import M, update
 from tests.walker.position import assert_restart_changes_nothing, plans_of, restart
 from tests.walker.world import World
 
-T = TypeVar("T")
 EVERYBODY = bool(os.environ.get("WALK_EVERYBODY"))  # everybody tries everything in every state, which takes minutes
 
 
@@ -134,7 +133,7 @@ class Walker:
         restart(plans := set(plans))
         self.started |= plans
 
-    def shuffled(self, choices: Sequence[T]) -> list[T]:
+    def shuffled[T](self, choices: Sequence[T]) -> list[T]:
         return self.chance.sample(choices, len(choices))
 
     def attempt(self, action: Action, row: Model, by: Membership, *, offered: bool) -> bool:

@@ -1,7 +1,5 @@
 """A trial vote before opening, with its own slips and its own box. Nothing of it is kept."""
 
-from __future__ import annotations
-
 from django.db import transaction
 from django.views.decorators.debug import sensitive_variables
 

@@ -4,8 +4,6 @@ This is the hot path: `voting.box.batch_writer` collects the ballots that wait, 
 of the poll is not locked; closing locks the slips instead (`voting.box.contents.lock_slips`).
 """
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 import uuid

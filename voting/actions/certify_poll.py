@@ -1,7 +1,5 @@
 """Certify the result, then announce it or keep it private. A certified result cannot be corrected."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.db import transaction

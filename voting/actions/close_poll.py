@@ -4,8 +4,6 @@ All of this is one transaction, except destroying the key. After a crash before 
 the key exists. After a crash following the commit, the next step calls `finish_closing` to destroy the key.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections import defaultdict
 from dataclasses import dataclass, field
@@ -170,7 +168,11 @@ def _add_answers(contents: _Contents, ballot: OpenBallot | None, parts: list[str
     if ballot:
         judged = rules.judge(ballot.marks)
         contents.remarks += ballot.remarks
-    trackers = map(add_part, ballot.trackers, parts) if ballot and parts else (new_tracker() for _ in contents.rows)
+    trackers = (
+        map(add_part, ballot.trackers, parts, strict=False)
+        if ballot and parts
+        else (new_tracker() for _ in contents.rows)
+    )
     contents.returned += 1
     contents.invalid += not judged.valid
     for rows, tracker, code in zip(contents.rows, trackers, judged.codes, strict=True):

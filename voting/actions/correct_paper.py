@@ -1,7 +1,5 @@
 """Correct a wrongly entered paper ballot between closing and certification. The log contains the reason."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.db.models import F, Max

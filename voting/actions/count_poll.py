@@ -1,7 +1,5 @@
 """Counts the opened ballots, reconciles the figures, and builds the ballot book and the tally sheet."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.db import transaction

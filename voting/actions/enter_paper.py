@@ -1,7 +1,5 @@
 """Enter the paper ballots: each twice, by two people. The chief scrutineer resolves differences."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.views.decorators.debug import sensitive_variables

@@ -1,7 +1,5 @@
 """Prepare a poll, change it before it opens, or discard it."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, replace
 from functools import partial
 from typing import TYPE_CHECKING

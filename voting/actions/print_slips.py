@@ -1,7 +1,5 @@
 """Actions that print voting slips. The first batch freezes the poll. The slips' secrets are never stored."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Void a poll: its ballots are destroyed and its slips invalid; figures, log and reason remain."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ SQLite then waits for the disk once a batch, PostgreSQL runs one statement a bat
 voted beside whom.
 """
 
-from __future__ import annotations
-
 import threading
 import uuid
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The ballot box before it is opened: the layout of its envelopes, its slips, and what it contains in numbers."""
 
-from __future__ import annotations
-
 import secrets
 from collections import Counter
 from typing import TYPE_CHECKING

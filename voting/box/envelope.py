@@ -4,8 +4,6 @@ It holds the marks (`voting.count.marks`), a tracker for each line, and room for
 `voting.box.sealing` seals the message; seal.js does the same on a phone.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 

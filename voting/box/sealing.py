@@ -4,8 +4,6 @@ A phone does the first half itself (seal.js): the server then stores what it can
 does it with `seal_ballot`.
 """
 
-from __future__ import annotations
-
 import hashlib
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
@@ -80,7 +78,7 @@ def is_signed(slip: str, box_key: str, sealed: bytes, signature: bytes) -> bool:
     """Whether the slip with this public key signed this envelope for this box."""
     try:
         VerifyKey(bytes.fromhex(slip)).verify(_signed_text(box_key, sealed), signature)
-    except (BadSignatureError, ValueError):
+    except BadSignatureError, ValueError:
         return False
     return True
 
@@ -106,7 +104,7 @@ def open_box(private_key: bytes, layout: Layout, slips: Collection[str], envelop
         sealed, signature = stored[:-SIGNATURE], stored[-SIGNATURE:]
         try:
             slip, ballot = unpack(layout, _decrypt(key, sealed))
-        except (CryptoError, ValueError):
+        except CryptoError, ValueError:
             unread.append((sealed, signature))
             continue
         if slip in slips and slip not in box.ballots and is_signed(slip, box_key, sealed, signature):

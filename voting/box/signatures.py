@@ -12,8 +12,6 @@ They follow from the SECRET_KEY, which is outside of the database. Signed are
   result  the ballot book and the sheet of totals that two scrutineers certified
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.core.signing import BadSignature, Signer

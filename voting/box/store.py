@@ -3,8 +3,6 @@
 PostgreSQL does it in one statement for any number of ballots, SQLite in one short transaction.
 """
 
-from __future__ import annotations
-
 import select
 from contextlib import contextmanager
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Keys as files in DATA_DIR/keys, readable by the server's account only: the habit of one computer."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 Two or three machines run one each (docs/decisions/0019-keys-on-several-machines.md). A destroyed key is overwritten.
 """
 
-from __future__ import annotations
-
 import logging
 import os
 import socket

@@ -3,8 +3,6 @@
 Each request is a connection of its own, encrypted with the installation's certificate, which both sides must have.
 """
 
-from __future__ import annotations
-
 import socket
 import ssl
 from contextlib import suppress

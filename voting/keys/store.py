@@ -11,8 +11,6 @@ Closing destroys CODE, certification the seed.
 Each holds the public key of its box: what an opening that was cut off has left somewhere opens no other box.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 from typing import TYPE_CHECKING

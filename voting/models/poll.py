@@ -1,7 +1,5 @@
 """A poll: one vote in one meeting, with its questions, officers and log."""
 
-from __future__ import annotations
-
 from django.contrib.auth.hashers import is_password_usable
 from django.db import models
 from django.utils.translation import gettext_lazy as _

@@ -1,7 +1,5 @@
 """Entries of paper ballots: how they are sealed, and how the two entries of a ballot are compared."""
 
-from __future__ import annotations
-
 import hmac
 import json
 from collections import defaultdict

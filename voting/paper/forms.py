@@ -1,7 +1,5 @@
 """Forms of the tellers' desk."""
 
-from __future__ import annotations
-
 import unicodedata
 from itertools import cycle
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """How paper ballots are shown to tellers: keys for marks, positions in the batch, 正 strokes."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from django.utils.translation import gettext as _

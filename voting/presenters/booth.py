@@ -1,7 +1,5 @@
 """The data of the voters' pages: the questions, the grades, and whether the vote is open."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from dataclasses import field as field_with
 from typing import TYPE_CHECKING
@@ -190,7 +188,7 @@ def _subjects(spec: BallotSpec, lines: list[Question], skipped: list[str]) -> tu
     subjects = []
     for number, line in enumerate(lines[:: len(spec.line_names)], start=1):
         fields = [f"q{number}-{place}" for place in range(1, len(names) + 1)] if len(names) > 1 else [f"q{number}"]
-        cells = tuple(map(BallotCell, fields, names, maxima))
+        cells = tuple(map(BallotCell, fields, names, maxima, strict=False))
         subjects.append(
             BallotQuestion(
                 number, line.title, line.subtitle, line.recused > 0, cells, is_skipped=str(number) in skipped

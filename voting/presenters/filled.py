@@ -1,7 +1,5 @@
 """A ballot that was filled in without JavaScript: its marks, its mistakes in words, and its rows for the review."""
 
-from __future__ import annotations
-
 import unicodedata
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The text of a slip, and errors in its address."""
 
-from __future__ import annotations
-
 import io
 import ipaddress
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Counts of people, slips and paper ballots: all that can be known before closing."""
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import dataclass
 from typing import TYPE_CHECKING

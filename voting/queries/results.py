@@ -1,7 +1,5 @@
 """The count, the ballot book, the sheet of totals and the remarks, each as far as it may be seen."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter, defaultdict
 from dataclasses import astuple, dataclass
@@ -188,7 +186,7 @@ def certified_tally(poll: Poll) -> CertifiedTally:
         title=poll.title,
         round=poll.round,
         scale=tuple(sheet["scale"]),
-        questions=tuple(map(_question_tally, lines, stated_counts(spec, lines))),
+        questions=tuple(map(_question_tally, lines, stated_counts(spec, lines), strict=True)),
         due=sheet["due"],
         present=sheet["present"],
         channels=tuple(ChannelFigures(**channel) for channel in sheet["channels"]),

@@ -1,7 +1,5 @@
 """Progress of the tellers: counts and numbers of ballots, no marks."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 fontTools makes the subset; this module adds the widths and codes that the streamed PDF needs.
 """
 
-from __future__ import annotations
-
 import io
 from dataclasses import dataclass, field
 from functools import lru_cache

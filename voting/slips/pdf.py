@@ -3,8 +3,6 @@
 It is written here so that each page is sent as it is made, and memory stays flat for thousands of slips.
 """
 
-from __future__ import annotations
-
 import zlib
 from array import array
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The layout of a slip, and of eight slips on a page."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from itertools import islice

@@ -1,7 +1,5 @@
 """Views of the ballot book. The voter's device loads all of it and searches it: no tracker is sent to the server."""
 
-from __future__ import annotations
-
 import json
 
 from django.http import Http404, HttpRequest, HttpResponse
@@ -66,7 +64,7 @@ def counted_file(_request: HttpRequest, code: str) -> HttpResponse:
     """All trackers, without question or grade."""
     try:
         trackers = results.counted_trackers(get_poll(code))
-    except (NoSuchVote, NotPublished):
+    except NoSuchVote, NotPublished:
         raise Http404 from None
     return _download(json.dumps(trackers).encode(), f"counted-{code}.json")
 

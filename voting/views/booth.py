@@ -4,8 +4,6 @@ With JavaScript, the device seals the ballot and signs it with the slip's code, 
 JavaScript, a form leads to a review page, the voter types the slip's code there, and the server seals the ballot.
 """
 
-from __future__ import annotations
-
 import json
 import secrets
 import time
@@ -212,7 +210,7 @@ def _parse_envelope(request: HttpRequest) -> SignedEnvelope:
     """Return the envelope in the request's JSON body. Raises BadBallot."""
     try:
         return SignedEnvelope.from_message(json.loads(request.body))
-    except (ValueError, KeyError, TypeError, RecursionError):
+    except ValueError, KeyError, TypeError, RecursionError:
         raise BadBallot from None
 
 

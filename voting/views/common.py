@@ -1,7 +1,5 @@
 """What all staff pages share: loading the poll and checking what the user may do."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.http import Http404

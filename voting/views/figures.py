@@ -1,7 +1,5 @@
 """Staff pages with figures: zero report, reconciliation, voiding, the ballot book."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The page on which the key cards are made. Their letters are in one answer and nowhere else."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.shortcuts import render

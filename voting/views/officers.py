@@ -1,7 +1,5 @@
 """The page of the officers of a vote, with a form for new PINs."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.shortcuts import redirect

@@ -4,8 +4,6 @@ A staff member opens the page; the officer who sits at the device proves it with
 officer for this vote only.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

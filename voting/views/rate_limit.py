@@ -6,8 +6,6 @@ Guessing a slip is impossible anyway (80 random bits). An unused slip is accepte
 No library does this, because only refusals may count and no voter's address may be stored.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import deque

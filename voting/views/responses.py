@@ -1,7 +1,5 @@
 """Responses to voters: no cookie, no referrer, no cache, and templates that never see the request."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from django.http import HttpResponse

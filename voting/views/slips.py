@@ -1,7 +1,5 @@
 """Staff pages for printing slips, the trial vote, and destroying unused slips."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from django.contrib import messages

@@ -26,7 +26,7 @@ class Style(Enum):
 @dataclass(frozen=True)
 class Runner:
     kind: str
-    function: Callable[["Work"], Ending | None]
+    function: Callable[[Work], Ending | None]
     style: Style = Style.SHORT
     attempts: int = 5
     queue: str = URGENT
@@ -37,14 +37,14 @@ _runners: dict[str, Runner] = {}
 
 def runner(
     kind: str, *, style: Style = Style.SHORT, attempts: int = 5, bulk: bool = False
-) -> Callable[[Callable[["Work"], Ending | None]], Callable[["Work"], Ending | None]]:
+) -> Callable[[Callable[[Work], Ending | None]], Callable[[Work], Ending | None]]:
     """Register the function that runs jobs of this kind. Raises ValueError for a duplicate.
 
     `bulk`: use the bulk queue, so that slow or numerous jobs do not delay those a user is waiting for.
     """
     queue = OUTGOING if style is Style.EXTERNAL else BULK if bulk else URGENT
 
-    def register(function: Callable[["Work"], Ending | None]) -> Callable[["Work"], Ending | None]:
+    def register(function: Callable[[Work], Ending | None]) -> Callable[[Work], Ending | None]:
         registered = _runners.get(kind)
         if registered is not None and registered.function.__qualname__ != function.__qualname__:
             message = f"two runners for {kind}"

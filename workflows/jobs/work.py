@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from time import monotonic
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db import DatabaseError, connection
 from django.db.models import Model
@@ -15,7 +15,6 @@ from evaluation.base.core.models import Job
 from workflows.jobs import claim
 
 logger = logging.getLogger(__name__)
-M = TypeVar("M", bound=Model)
 PROGRESS_EVERY = 0.5  # minimum seconds between progress writes
 
 
@@ -38,7 +37,7 @@ class Work:
             claim.report(self.job, done, of)
 
 
-def for_each(rows: Sequence[M], step: Callable[[M], object], work: Work | None = None) -> None:
+def for_each[M: Model](rows: Sequence[M], step: Callable[[M], object], work: Work | None = None) -> None:
     """Call `step` for every row, even if some calls fail. Then raise the last error, so that the job is retried."""
     failure = None
     for done, row in enumerate(rows, 1):

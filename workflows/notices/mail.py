@@ -5,7 +5,7 @@ import smtplib
 from contextlib import suppress
 
 from django.conf import settings
-from django.core.mail import EmailMessage, EmailMultiAlternatives, get_connection
+from django.core.mail import EmailMessage, EmailMultiAlternatives, mailers
 from django.template.loader import render_to_string
 from django.utils.translation import gettext, override
 
@@ -25,6 +25,12 @@ PERMANENT = 500
 def can_send() -> bool:
     """Return whether a mail server is configured (EMAIL_URL)."""
     return bool(settings.MAIL_LEAVES)
+
+
+def server_address() -> str:
+    """Return the mail server's host and port, or "" if there is none."""
+    options = settings.MAILERS["default"].get("OPTIONS", {})
+    return f"{options['host']}:{options['port']}" if "host" in options else ""
 
 
 def message(notice: Notice, address: str) -> EmailMultiAlternatives:
@@ -67,7 +73,7 @@ def hand_over(letter: EmailMessage) -> None:
 
     Raise NotSent if it was certainly not sent. After any other exception, it may or may not have been sent.
     """
-    server = get_connection()
+    server = mailers.default
     try:
         try:
             server.open()
@@ -91,7 +97,7 @@ def _not_sent(error: Exception) -> NotSent:
     elif isinstance(error, smtplib.SMTPResponseException):
         code, reply = error.smtp_code, error.smtp_error
     else:
-        return NotSent(f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT} {getattr(error, 'reason', error)}")
+        return NotSent(f"{server_address()} {getattr(error, 'reason', error)}")
     if isinstance(reply, bytes):  # NetEase and QQ reply in GBK
         reply = decode(reply) or reply.decode(errors="replace")
     return NotSent(f"{code} {reply}", for_good=code >= PERMANENT)

@@ -88,5 +88,5 @@ def _answer(content: bytes) -> tuple[int | None, str]:
         answer = json.loads(content)
         code = next(answer[name] for name in ("errcode", "code", "StatusCode") if name in answer)
         return int(code), str(answer.get("errmsg") or answer.get("msg") or "")
-    except (ValueError, TypeError, StopIteration):
+    except ValueError, TypeError, StopIteration:
         return None, ""

@@ -35,9 +35,10 @@ A_PAGE = 30
 def list_notices(request: MemberRequest) -> HttpResponse:
     page = Paginator(my_notices(request.membership), A_PAGE).get_page(request.GET.get("page"))
     by = request.membership
+    texts = texts_of(list(page), roles_of(by.user_id, by.congress_id))
     facts = {
         "page_obj": page,
-        "lines": list(map(NoticeLine, page, texts_of(list(page), roles_of(by.user_id, by.congress_id)))),
+        "lines": list(map(NoticeLine, page, texts, strict=True)),
         "any_unread": any(notice.read_at is None for notice in page),
         "calls": _people_to_call(by) if transitions.MAKE_CALL.role_may(by) else None,
         "stuck": stuck_work(by).count() if transitions.SEND_AGAIN.role_may(by) else None,
@@ -151,7 +152,7 @@ def try_group_chat(request: MemberRequest, number: int) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 @only_who_may(CREATE_CONGRESS)
 def try_mail(request: MemberRequest) -> HttpResponse:
-    server = f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}" if mail.can_send() else ""
+    server = mail.server_address()
     return answer(
         request,
         trying.try_mail,

@@ -61,7 +61,7 @@ def has_desk(who: Membership, plan: Plan) -> bool:
     return who.role == Role.ORGANISER and plan.is_year and plan.congress_id == who.congress_id
 
 
-def desks_of(who: Membership, plans: Iterable[Plan]) -> list["Desk"]:
+def desks_of(who: Membership, plans: Iterable[Plan]) -> list[Desk]:
     """Return a desk for each annual plan of this organiser's office among `plans`, in at most one query."""
     years = [plan for plan in plans if has_desk(who, plan)]
     kinds = list(_open_kinds(who, years)) if years else []

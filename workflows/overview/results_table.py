@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     Table = tuple[list[str], list[list[Value]]]
 
 
-def results_table(plan: Plan, reader: Membership) -> "Table":
+def results_table(plan: Plan, reader: Membership) -> Table:
     """Return the heading and one row for each deputy whom the reader may see, in the plan's order and not by rank."""
     rules = rules_of(plan)
     joined = joined_plans(plan)

@@ -1,7 +1,5 @@
 """The tables that span several stages: the deputies of a year, and the lower congresses."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from django.urls import reverse

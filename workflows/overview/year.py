@@ -57,7 +57,7 @@ def stages_asked(plans: Sequence[Plan], todos: Iterable[Any] | None = None) -> d
     return {pk: {kinds()[kind][1] for of, kind in asked if of == period} for pk, period in periods.items()}
 
 
-def steps_with_days() -> "Prefetch[Any]":
+def steps_with_days() -> Prefetch[Any]:
     """Return a prefetch of a plan's steps, annotated with everything that the timeline of stages needs."""
     return Prefetch("steps", _dated_steps())
 

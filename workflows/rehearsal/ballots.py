@@ -34,7 +34,7 @@ PAPER_FROM = 4  # times k people in the hall: then k of them want paper
 MISTYPED = 0.3
 
 
-def print_for(world: "World", meeting: "Meeting", poll: "Poll") -> list[str]:
+def print_for(world: World, meeting: Meeting, poll: Poll) -> list[str]:
     """One slip for everybody entitled, and paper ballots. The secrets stay in this process, as they would on paper."""
     by = organiser(world.organiser)
     voters = meeting.attendees.filter(votes=True).count()
@@ -44,19 +44,19 @@ def print_for(world: "World", meeting: "Meeting", poll: "Poll") -> list[str]:
     return secrets
 
 
-def hand_out(world: "World", poll: "Poll") -> None:
+def hand_out(world: World, poll: Poll) -> None:
     """Everybody present draws one; which one, nobody notes."""
     present = poll.roll.filter(may_vote=True, attendance="present").values_list("pk", flat=True)
     hand_out_ballots(poll=poll, by=organiser(world.organiser), entry_ids=list(present))
 
 
-def on_paper(poll: "Poll", *, by_hand: bool = False) -> int:
+def on_paper(poll: Poll, *, by_hand: bool = False) -> int:
     """How many took paper: as many as its secrecy needs, or in a small hall nobody, unless it is counted `by_hand`."""
     k, drawn = poll.vote_rules.k, poll.roll.filter(drawn=True).count()
     return k if by_hand or drawn >= PAPER_FROM * k else 0
 
 
-def cast_all(world: "World", poll: "Poll", slips: list[str], *, by_hand: bool = False, lost: int = 0) -> None:
+def cast_all(world: World, poll: Poll, slips: list[str], *, by_hand: bool = False, lost: int = 0) -> None:
     """Most cast; now and then somebody keeps the slip in the pocket. The marks and remarks follow the seed.
 
     `lost`: exactly so many slips do not come back.
@@ -70,7 +70,7 @@ def cast_all(world: "World", poll: "Poll", slips: list[str], *, by_hand: bool = 
             _cast(phone, poll.code, secret, marks, dict(enumerate(remarks)))
 
 
-def type_in(world: "World", poll: "Poll", tellers: "tuple[Actor, Actor]", chief: "Actor") -> None:
+def type_in(world: World, poll: Poll, tellers: tuple[Actor, Actor], chief: Actor) -> None:
     """The paper ballots, each typed by two tellers; where one of them slips, the chief scrutineer settles it."""
     likely, scale = _likely(world, poll), len(poll.vote_rules.grades)
     for number in range(1, on_paper(poll) + 1):
@@ -83,13 +83,13 @@ def type_in(world: "World", poll: "Poll", tellers: "tuple[Actor, Actor]", chief:
             resolve_paper_difference(poll=poll, by=chief, number=number, content=marks, reason="按原票更正")
 
 
-def count_by_hand(world: "World", ballots: int, questions: int, scale: int) -> tuple[tuple[int, ...], ...]:
+def count_by_hand(world: World, ballots: int, questions: int, scale: int) -> tuple[tuple[int, ...], ...]:
     """The 正 strokes of so many ballots: for each question the marks by grade, then the blanks."""
     rows = [Counter(_mark(world.chance, scale) for _ in range(ballots)) for _ in range(questions)]
     return tuple((*(row[str(place)] for place in range(scale)), row["-"]) for row in rows)
 
 
-def type_in_totals(world: "World", poll: "Poll", tellers: "tuple[Actor, Actor]") -> None:
+def type_in_totals(world: World, poll: Poll, tellers: tuple[Actor, Actor]) -> None:
     """The paper ballots are counted in 正 strokes, and each of two tellers types the totals."""
     paper = on_paper(poll, by_hand=True)
     rows = count_by_hand(world, paper, poll.questions.count(), len(poll.vote_rules.grades))
@@ -97,7 +97,7 @@ def type_in_totals(world: "World", poll: "Poll", tellers: "tuple[Actor, Actor]")
         enter_totals(poll=poll, by=teller, totals=PaperTotals(paper, 0, tuple((*row, 0) for row in rows)))
 
 
-def destroy_the_rest(world: "World", poll: "Poll") -> None:
+def destroy_the_rest(world: World, poll: Poll) -> None:
     """In front of everybody, before the box is opened."""
     if left := surplus(poll):
         destroy_surplus(poll=poll, by=organiser(world.organiser), count=left)
@@ -117,7 +117,7 @@ class NotCounted(RuntimeError):  # noqa: N818 - what happened, for the person at
     """The booth refused a ballot of the rehearsal."""
 
 
-def _likely(world: "World", poll: "Poll") -> list[Sequence[float]]:
+def _likely(world: World, poll: Poll) -> list[Sequence[float]]:
     return [world.chances.get(question.title, LIKELY) for question in poll.questions.all()]
 
 
@@ -130,7 +130,7 @@ def _mark(chance: Random, scale: int, likely: Sequence[float] = LIKELY) -> str:
     return "-"
 
 
-def write_books(world: "World", poll: "Poll") -> None:
+def write_books(world: World, poll: Poll) -> None:
     """The ballot book and the totals beside the papers, as they are published."""
     (world.out / book_name(poll)).write_bytes(book_bytes(poll))
     (world.out / totals_name(poll)).write_bytes(totals_bytes(poll))

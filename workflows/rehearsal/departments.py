@@ -70,7 +70,7 @@ def set_the_tone(world: World) -> None:
     world.chances = {FAILS: AGAINST}
 
 
-def _unit(about: "Assessment") -> "Membership":
+def _unit(about: Assessment) -> Membership:
     return about.subject.accounts.get()
 
 

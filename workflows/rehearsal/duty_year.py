@@ -80,7 +80,7 @@ ON_PAPER = (
 REASONS = ("出差在外", "单位有重要会议", "身体不适", "家中有事")
 
 
-def live_a_year(world: "World") -> None:
+def live_a_year(world: World) -> None:
     """The whole year's activities. Those that are over by the clock were held; of the next one some answered."""
     chance = Random(world.office.code)  # noqa: S311 - who came; its own, so that the year's evaluation stays as it is
     first = date(world.clock.today.year, 1, 1)
@@ -98,7 +98,7 @@ def live_a_year(world: "World") -> None:
     _count_points(world)
 
 
-def bring_in_ledger(world: "World") -> None:
+def bring_in_ledger(world: World) -> None:
     """Most deputies have no account: what they did besides the activities comes from the office's ledger."""
     chance, today = Random(world.office.code), world.clock.today  # noqa: S311 - who did what
     rows = []
@@ -111,7 +111,7 @@ def bring_in_ledger(world: "World") -> None:
     import_ledger(congress=world.congress, rows=rows, by=world.organiser)
 
 
-def _count_points(world: "World") -> None:
+def _count_points(world: World) -> None:
     """The office counts by a table that it adopted at the beginning of the year."""
     year = world.clock.today.year
     draft = draw_up_table(congress=world.congress, rules=presets()["default"], by=world.organiser)
@@ -119,7 +119,7 @@ def _count_points(world: "World") -> None:
     count_year(world.congress, year)
 
 
-def _add_deeds(world: "World", deputy: "Membership", chance: Random) -> None:
+def _add_deeds(world: World, deputy: Membership, chance: Random) -> None:
     """What the deputy added this year: that of the present month waits for its check."""
     (mandate,) = mandates_visible_to(deputy)[:1]
     for number, (kind, title, quantity) in enumerate(DEEDS):
@@ -131,7 +131,7 @@ def _add_deeds(world: "World", deputy: "Membership", chance: Random) -> None:
             verify_record(record=check_record(record=record, by=world.organiser), by=world.organiser)
 
 
-def _plan(world: "World", one: Planned, first: date) -> "Activity":
+def _plan(world: World, one: Planned, first: date) -> Activity:
     begins = datetime.combine(first + timedelta(days=one.after), one.begins, SHANGHAI)
     return plan_activity(
         congress=world.congress,

@@ -1,7 +1,5 @@
 """The mishaps that are dealt with at the clerk's desk, each by the actions that the pages use."""
 
-from __future__ import annotations
-
 import io
 from datetime import date, timedelta
 from typing import TYPE_CHECKING

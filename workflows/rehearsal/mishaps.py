@@ -1,7 +1,5 @@
 """What can go wrong in a rehearsed year, and whom it meets. `incidents.py` and `meeting_day.py` play it."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from dataclasses import dataclass, field

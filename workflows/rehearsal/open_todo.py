@@ -1,7 +1,5 @@
 """A to-do as the rehearsal answers it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 

@@ -32,14 +32,14 @@ IN_OTHER_WORDS = (
 )
 
 
-def fill_to_forty(world: World, about: "Assessment") -> None:
+def fill_to_forty(world: World, about: Assessment) -> None:
     """By the poster. Several people say the same."""
     poster, system = about.posters.get(), system_membership(world.congress)
     for text in islice((*UNTIDY, *islice(cycle(IN_OTHER_WORDS), FORTY)), FORTY - about.opinions.count()):
         actions.post_opinion(poster=poster, assessment=about, text=text, by=system)
 
 
-def read_all(about: "Assessment", by: "Membership") -> None:
+def read_all(about: Assessment, by: Membership) -> None:
     """Read each opinion as the office does on the sheet: take out who said it, keep the proposed topic, and tick it."""
     standing = []
     for opinion in about.opinions.filter(state__in=TO_BE_READ).select_related("topic"):

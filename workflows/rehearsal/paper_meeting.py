@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 SIGNERS = 4
 
 
-def hold_on_paper(world: World, meeting: "Meeting") -> None:
+def hold_on_paper(world: World, meeting: Meeting) -> None:
     """Everybody who votes comes, and every ballot comes back."""
     rules, begins = rules_of(meeting), meeting.starts_at.astimezone(SHANGHAI)
     rated = [item.assessment for item in rated_on(meeting)]

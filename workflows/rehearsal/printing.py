@@ -12,6 +12,6 @@ if TYPE_CHECKING:
     from evaluation.cycle.plan.models import Plan
 
 
-def print_papers(world: World, plan: "Plan", offered: Iterable[Entry], *kinds: str) -> None:
+def print_papers(world: World, plan: Plan, offered: Iterable[Entry], *kinds: str) -> None:
     drafts = [make_draft(world.congress, entry) for entry in offered if entry.kind in kinds]
     keep_printed(plan, drafts, world.organiser)

@@ -54,7 +54,7 @@ WHY_NOT = "属省级规划事项，已向上级交通部门反映"
 _HAS_LEFT = "代表资格已终止，已转有关部门办理"
 
 
-def raise_five(world: World, about: "Assessment") -> None:
+def raise_five(world: World, about: Assessment) -> None:
     """About the first deputy of a year that has rectification and the anonymous form."""
     if world.voters or not has_step(about.plan, Stage.RECTIFICATION) or "web" not in rules_of(about.plan).channels:
         return
@@ -181,12 +181,12 @@ def spread_over_stages(world: World) -> None:
     add_item(assessment=items[0][0], problem="代表联系方式未在选区公布", by=world.organiser)
 
 
-def _is_about_the_lamps(item: "Item") -> bool:
+def _is_about_the_lamps(item: Item) -> bool:
     """Tell it by the voter's words: a demonstration that was stopped and goes on has forgotten its voters."""
     return item.opinion is not None and FIVE.get(item.opinion.own_words) == MENDED
 
 
-def _mend(world: World, item: "Item") -> None:
+def _mend(world: World, item: Item) -> None:
     """Carry the item to its end. Its opinion gets the look-up code that the demonstration's first page offers."""
     about = item.assessment
     hand_in_item(item=item, text="广场的六盏灯已全部更换，夜间正常亮灯。", by=world.as_deputy(about))

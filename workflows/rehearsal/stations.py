@@ -30,7 +30,7 @@ CONCERNS = (
 )
 
 
-def open_stations(world: "World") -> None:
+def open_stations(world: World) -> None:
     """Two stations whose deputies take turns, with half a year's reception days."""
     by, mandates = world.organiser, list(mandates_visible_to(world.organiser).filter(ended_on=None)[:12])
     for number, (name, address) in enumerate(STATIONS):
@@ -60,7 +60,7 @@ def open_stations(world: "World") -> None:
                     confirm_solved(concern=concern, by=system_membership(world.congress))
 
 
-def publish(world: "World") -> None:
+def publish(world: World) -> None:
     """Everything that can be public is, with a first notice."""
     switch_parts(congress=world.congress, by=world.organiser, parts=Part.values)
     for suggestion in awaiting_approval(world.congress.pk):

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 EXAMPLES = 2
 
 
-def tick_and_print(world: World, meeting: "Meeting") -> None:
+def tick_and_print(world: World, meeting: Meeting) -> None:
     """Take a sentence from the first reports and the first opinion, and print the leader's outline."""
     plan, heard = meeting.plan, list(meeting.deputies.values_list("assessment", flat=True))
     if not (plan.is_about_deputies and has_leaders_turn(meeting)):

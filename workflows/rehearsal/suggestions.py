@@ -88,7 +88,7 @@ SUGGESTIONS = (
 )
 
 
-def raise_suggestions(world: "World", *, with_late: bool = True) -> None:
+def raise_suggestions(world: World, *, with_late: bool = True) -> None:
     """Each deputy in turn submits one, and it goes as far as the table says."""
     contacts = add_departments(congress=world.congress, contacts=DEPARTMENTS, by=world.organiser)
     raised = [suggestion for suggestion in SUGGESTIONS if with_late or not suggestion.is_late]
@@ -102,7 +102,7 @@ def raise_suggestions(world: "World", *, with_late: bool = True) -> None:
                 suggestion = do(suggestion)
 
 
-def _submit(one: Raised, deputy: "Membership") -> "Suggestion":
+def _submit(one: Raised, deputy: Membership) -> Suggestion:
     (mandate,) = mandates_visible_to(deputy)[:1]
     suggestion = write(
         mandate=mandate,
@@ -117,8 +117,8 @@ def _submit(one: Raised, deputy: "Membership") -> "Suggestion":
 
 
 def _moves(
-    office: "Membership", department: "Membership", deputy: "Membership", number: int, raised: Raised
-) -> "list[Callable[[Suggestion], Suggestion]]":
+    office: Membership, department: Membership, deputy: Membership, number: int, raised: Raised
+) -> list[Callable[[Suggestion], Suggestion]]:
     lead = department.department
     assert lead is not None  # noqa: S101 - `add_departments` gives it
     good = {"process": "satisfied", "result": raised.rating}
@@ -144,6 +144,6 @@ def _moves(
 
 
 @contextmanager
-def _days_ago(world: "World", days: int) -> Iterator[None]:
+def _days_ago(world: World, days: int) -> Iterator[None]:
     with time_machine.travel(world.clock.now - timedelta(days=days), tick=False):
         yield

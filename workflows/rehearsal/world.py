@@ -82,23 +82,23 @@ class World:
     clock: Clock
     chance: Random
     out: Path
-    congress: "Congress"
-    organiser: "Membership"
-    plan: "Plan" = field(init=False)
+    congress: Congress
+    organiser: Membership
+    plan: Plan = field(init=False)
     left_out: list[str] = field(default_factory=list)  # groups without enough voter representatives
     mishaps: Mishaps = field(default_factory=Mishaps)
     spoken: Sequence[texts.Spoken] = texts.SPOKEN  # in the hall
     remarks: Sequence[str] = texts.REMARKS  # on ballots
     chances: Mapping[str, Sequence[float]] = field(default_factory=dict)  # name → how often each grade is marked
-    _deputies: "dict[int, Membership]" = field(default_factory=dict)
-    voters: "dict[str, Posted]" = field(default_factory=dict)  # who follow a problem, by the office's wording of it
+    _deputies: dict[int, Membership] = field(default_factory=dict)
+    voters: dict[str, Posted] = field(default_factory=dict)  # who follow a problem, by the office's wording of it
 
     @property
     def scheme(self) -> str:
         return self.office.scheme
 
     @property
-    def deputies(self) -> "list[Membership]":
+    def deputies(self) -> list[Membership]:
         """Those who have an account, in that role."""
         return list(self._deputies.values())
 
@@ -107,14 +107,14 @@ class World:
         members = self.congress.memberships.filter(role=Role.DEPUTY, ended_at=None).select_related("user", "congress")
         self._deputies = {member.deputy_id: member for member in members if member.deputy_id}
 
-    def as_deputy(self, assessment: "Assessment") -> "Membership":
+    def as_deputy(self, assessment: Assessment) -> Membership:
         """The deputy of this assessment, in that role; the account is made when it is first needed."""
         deputy = mandate_of(assessment).deputy
         if deputy.pk not in self._deputies:
             self._deputies[deputy.pk] = enrol(self, deputy, Role.DEPUTY)
         return self._deputies[deputy.pk]
 
-    def as_reviewer(self, assessment: "Assessment") -> "Membership":
+    def as_reviewer(self, assessment: Assessment) -> Membership:
         """Whom the plan names, else the organiser."""
         return assessment.reviewer or self.organiser
 
@@ -149,7 +149,7 @@ def bring_in(world: World, *tables: bytes | None) -> None:
         enrol(world, mandate.deputy, Role.GROUP_LEADER, group=mandate.group)
 
 
-def enrol(world: World, deputy: "Deputy", role: Role, **where: Any) -> "Membership":
+def enrol(world: World, deputy: Deputy, role: Role, **where: Any) -> Membership:
     """Give a deputy a role; the account is one that is entered by a printed link."""
     by = system_membership(world.congress)
     known = deputy.memberships.select_related("user").first()
@@ -196,7 +196,7 @@ def _late_day(world: World, year: int) -> date:
     return schedule[Stage.MEETING].in_year(year)[0] + world.office.shift - timedelta(days=1)
 
 
-def _done_on_paper(world: World, plan: "Plan") -> dict[str, date]:
+def _done_on_paper(world: World, plan: Plan) -> dict[str, date]:
     """The stages before the meeting whose time is up, each on its last day."""
     days, today = schedule_of(plan), world.clock.today
     stages = possible_on_paper(rules_of(plan))
@@ -206,7 +206,7 @@ def _done_on_paper(world: World, plan: "Plan") -> dict[str, date]:
     return {stage.value: min(last_days.get(stage, today), today) for stage in stages[: stages.index(Stage.MEETING)]}
 
 
-def _with_rectification(world: World, plan: "Plan") -> "Plan":
+def _with_rectification(world: World, plan: Plan) -> Plan:
     """The scheme has no such stage, so the office adds one: the twenty days after the meeting's."""
     days = schedule_of(plan)
     after = days[Stage.MEETING][1]
@@ -231,7 +231,7 @@ def _draw_mishaps(world: World) -> None:
     world.mishaps.draw(deputies, {group: sizes[group] for group in rounds}, roster)
 
 
-def _chosen(world: World, plan: "Plan") -> "list[Mandate]":
+def _chosen(world: World, plan: Plan) -> list[Mandate]:
     """The coverage proposal; where voters vote, of those groups alone whose voter representatives are known."""
     proposed, rules = proposed_mandates(plan), rules_of(plan)
     if rules.evaluators == "committee":
@@ -249,8 +249,8 @@ def _chosen(world: World, plan: "Plan") -> "list[Mandate]":
 
 
 def _enough_for_mishaps(
-    world: World, plan: "Plan", chosen: "list[Mandate]", groups: Collection[int | None] | None = None
-) -> "list[Mandate]":
+    world: World, plan: Plan, chosen: list[Mandate], groups: Collection[int | None] | None = None
+) -> list[Mandate]:
     """More deputies of these groups report if the mishaps need more people than the proposal names."""
     for mandate in eligible(plan) if world.mishaps.deputies_needed else ():
         listed = {other.deputy_id for other in chosen}

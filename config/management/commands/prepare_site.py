@@ -148,6 +148,6 @@ def _lacks_columns() -> bool:
     try:
         for model in tables():
             list(model._base_manager.order_by().values_list()[:1])  # noqa: SLF001 - Django documents it
-    except (OperationalError, ProgrammingError):
+    except OperationalError, ProgrammingError:
         return True
     return False

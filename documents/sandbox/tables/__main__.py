@@ -19,7 +19,7 @@ def _answer(size: int, most_rows: int) -> dict[str, object]:
         return open_table(sys.stdin.buffer.read(size), most_rows)
     except FileError as error:
         return {"error": error.code, "facts": error.facts}
-    except (MemoryError, RecursionError):
+    except MemoryError, RecursionError:
         return {"error": "too_large", "facts": {"limit": "effort"}}
     except BaseException:  # noqa: BLE001 - calamine answers some damaged files with a panic, which is no Exception
         return {"error": "not_a_table", "facts": {}}

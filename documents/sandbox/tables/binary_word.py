@@ -46,7 +46,7 @@ def read_binary_word(data: bytes, flow: Flow) -> bool:
     """False, and nothing is read, if there is no table or the file is not understood. Raises FileError."""
     try:
         rows = list(_Document(olefile.OleFileIO(io.BytesIO(data))).rows())
-    except (struct.error, ValueError, LookupError, OSError):
+    except struct.error, ValueError, LookupError, OSError:
         return False
     if not any(row.edges for row in rows):
         return False
@@ -147,7 +147,7 @@ class _Document:
         start, size = struct.unpack_from("<II", self._main, listed_at)
         return self._tables[start : start + size]
 
-    def _formats(self, listed_at: int) -> "_Formats":
+    def _formats(self, listed_at: int) -> _Formats:
         listing, formats = self._part(listed_at), _Formats()
         count = (len(listing) - 4) // 8
         for number in struct.unpack_from(f"<{count}I", listing, 4 * count + 4):

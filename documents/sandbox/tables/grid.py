@@ -32,7 +32,7 @@ class Book:
         self.most_rows = most_rows
         self._rows = self._cells = 0
 
-    def add(self, name: str = "", *, visible: bool = True) -> "Grid":
+    def add(self, name: str = "", *, visible: bool = True) -> Grid:
         if len(self.grids) >= MOST_SHEETS:
             raise too_large("sheets", MOST_SHEETS)
         self.grids.append(Grid(self, name, visible=visible))

@@ -1,7 +1,5 @@
 """What cases ask of the apps that build on them."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

@@ -15,12 +15,12 @@ if TYPE_CHECKING:
     from evaluation.base.roster.models import Membership
 
 
-def release_waiting(ended: Case, by: "Membership") -> None:
+def release_waiting(ended: Case, by: Membership) -> None:
     """Call in the action that ends a case without an answer."""
     ended_unanswered.send(Case, ended=ended, by=by)
 
 
-def log_release(case: Case, by: "Membership", action: str, words: str = "") -> None:
+def log_release(case: Case, by: Membership, action: str, words: str = "") -> None:
     """Add the step to the released case's history and to the log, which also renews its to-dos."""
     Step.objects.create(case=case, by=by, action=action, words=words, at=happened_at(by))
     log_event(in_person(by), action, case)

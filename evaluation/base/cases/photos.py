@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from django.core.files.base import File
 
 
-def save_photos(case: Case, photos: "Iterable[File[bytes]]", promise: Promise | None = None) -> None:
+def save_photos(case: Case, photos: Iterable[File[bytes]], promise: Promise | None = None) -> None:
     """Resize and save photos, optionally as evidence that `promise` was kept. Raises NoPhotograph."""
     for small, _taken_on in shrunk(photos):
         Photo(case=case, promise=promise).image.save(f"{case.code}.jpg", small)

@@ -4,8 +4,6 @@ Each event is also sent as `event_logged`. `workflows` receives it to advance th
 and the rehearsal all drive it the same way.
 """
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import TYPE_CHECKING

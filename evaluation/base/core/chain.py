@@ -3,11 +3,8 @@
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from hashlib import sha256
-from typing import Generic, TypeVar
 
 from django.db import models
-
-SealRow = TypeVar("SealRow", bound=models.Model)
 
 
 def digest_of(entries: Iterable[tuple[object, ...]], before: str) -> tuple[str, int, int]:
@@ -20,14 +17,14 @@ def digest_of(entries: Iterable[tuple[object, ...]], before: str) -> tuple[str, 
 
 
 @dataclass(frozen=True)
-class Chain(Generic[SealRow]):
+class Chain[SealRow: models.Model]:
     """One office's chain of seals over one table, oldest first.
 
     A seal has a `digest`, and the fields named by `last_id_field` and `count_field`. `entries(after, until)` returns
     the rows between two IDs as tuples that begin with the ID. With `until=None` it returns all rows after `after`.
     """
 
-    seals: "models.Manager[SealRow]"
+    seals: models.Manager[SealRow]
     entries: Callable[[int, int | None], Iterable[tuple[object, ...]]]
     last_id_field: str
     count_field: str

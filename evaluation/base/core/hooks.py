@@ -1,7 +1,5 @@
 """Registries through which higher apps supply functions and data to `core`, which cannot import those apps."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

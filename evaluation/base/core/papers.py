@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 Source = Callable[["Congress", str], Paper | None]
 
 
-def of_year(make: Callable[["Congress", int], Paper]) -> Source:
+def of_year(make: Callable[[Congress, int], Paper]) -> Source:
     """Turn a function that takes a year into a `Source`."""
     return lambda congress, year: make(congress, int(year)) if re.fullmatch("20[0-9]{2}", year) else None
 
@@ -41,7 +41,7 @@ def send_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
 
 
 def send_office_paper(
-    request: HttpRequest, congress: "Congress", paper: Paper, reference: object, prefix: str = "", *, key: str = ""
+    request: HttpRequest, congress: Congress, paper: Paper, reference: object, prefix: str = "", *, key: str = ""
 ) -> HttpResponse:
     """Return one of the `OFFICE_PAPERS` as a download.
 

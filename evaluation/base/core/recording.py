@@ -8,8 +8,6 @@ record it (`recorded=`), and the recorder runs the ordinary action with a member
 Inside an action, `happened_at(by)` is the time to store, and `recording_of(by)` is the `Recording` to refer to.
 """
 
-from __future__ import annotations
-
 from copy import copy
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time

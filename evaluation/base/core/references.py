@@ -30,7 +30,7 @@ class PrivateTitles:
     """
 
     model: type[Model]
-    visible_to: Callable[["Membership"], QuerySet[Any]]
+    visible_to: Callable[[Membership], QuerySet[Any]]
     neutral_name: Callable[[Any], str]
 
 
@@ -50,7 +50,7 @@ def refer_to_subject(name: str, label: str, pk: int) -> dict[str, str]:
     return refer(name, row) if row else {}
 
 
-def texts_of(notices: Sequence[Notice], readers: Iterable["Membership"]) -> list[str]:
+def texts_of(notices: Sequence[Notice], readers: Iterable[Membership]) -> list[str]:
     """Return the text of each notice, with the private titles that any of these memberships may read now."""
     wanted: dict[str, set[int]] = defaultdict(set)
     for notice in notices:

@@ -2,13 +2,11 @@
 
 from abc import ABC, abstractmethod
 from datetime import date
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from django.db import models
 from django.utils import timezone
 from django.utils.functional import cached_property
-
-R = TypeVar("R")
 
 
 class RulesVersion(models.Model):
@@ -27,7 +25,7 @@ class RulesVersion(models.Model):
         return f"{self.congress_id} {self.since}"
 
 
-class BaseRuleBook(ABC, Generic[R]):
+class BaseRuleBook[R](ABC):
     """All versions of one congress's rules, read with one query."""
 
     model: type[RulesVersion]

@@ -23,8 +23,6 @@ writes dates in words. The office can choose the file's columns (`lists/columns.
 Rows may be a queryset or a list; fetch what the cells show (`select_related`), or every row costs a query.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 from functools import reduce

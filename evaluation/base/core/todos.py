@@ -38,7 +38,7 @@ class Who:
     department_id: int | None = None
 
 
-KINDS: "dict[str, Kind]" = {}  # by name; each `Kind` adds itself
+KINDS: dict[str, Kind] = {}  # by name; each `Kind` adds itself
 
 
 @dataclass(frozen=True, slots=True)

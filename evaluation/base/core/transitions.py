@@ -4,16 +4,15 @@ Each module declares them in its `transitions.py`. One declaration guards the ac
 the rows a user can act on. See `evaluation/cycle/report` for an example.
 """
 
-from __future__ import annotations
-
 import functools
 import inspect
+from annotationlib import Format
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass
 from functools import reduce
 from operator import and_
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, Generic, NamedTuple, ParamSpec, TypeVar, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from django.core.exceptions import ObjectDoesNotExist
 from django.db import connection
@@ -31,13 +30,9 @@ if TYPE_CHECKING:
     from documents.registry import Registry
     from evaluation.base.roster.models import Membership
 
-M = TypeVar("M", bound=Model)
-P = ParamSpec("P")
-R = TypeVar("R")
-T = TypeVar("T")
 
 Relation = Callable[["Membership"], Q]  # selects the rows that a membership is related to
-Rows = Callable[[], QuerySet[M]]
+type Rows[M: Model] = Callable[[], QuerySet[M]]
 Facts = Mapping[str, str | int | bool | None]
 
 NOBODY = Q(pk__in=[])
@@ -52,7 +47,7 @@ def through(field: str, asked: Q) -> Q:
     return Q(*parts, _connector=asked.connector, _negated=asked.negated)
 
 
-class Logged(NamedTuple, Generic[R]):
+class Logged[R](NamedTuple):
     """An action's return value: the caller's result and the data for the audit log."""
 
     result: R
@@ -72,7 +67,7 @@ class Condition:
 
 
 @dataclass(frozen=True, slots=True)
-class Transition(Generic[M]):
+class Transition[M: Model]:
     """The rules for one action on one model.
 
     - `name` is the action's name in the audit log: "<stage>.<action>".
@@ -217,7 +212,7 @@ class Transition(Generic[M]):
                 raise condition.refusal(role=by.get_role_display(), state=state, name=str(row))
 
 
-def allowed(by: Membership, transition: Transition[M], subject: Model) -> bool:
+def allowed[M: Model](by: Membership, transition: Transition[M], subject: Model) -> bool:
     """Return whether `by` may do this to the row now. Use it to decide whether to show a button."""
     row = transition.row_of(subject)
     if transition.within and cast("Any", row).state not in transition.within:
@@ -225,7 +220,9 @@ def allowed(by: Membership, transition: Transition[M], subject: Model) -> bool:
     return transition.meets(row, transition.conditions(by))
 
 
-def may_record(by: Membership, transition: Transition[M], subject: Model, *, in_any_state: bool = False) -> bool:
+def may_record[M: Model](
+    by: Membership, transition: Transition[M], subject: Model, *, in_any_state: bool = False
+) -> bool:
     """Return whether `by` may record this on somebody's behalf now. Use it to decide whether to show a button."""
     recorder = recording.recording(by, on=timezone.localdate())
     if not transition.role_may(recorder):
@@ -235,7 +232,7 @@ def may_record(by: Membership, transition: Transition[M], subject: Model, *, in_
     )
 
 
-def allowed_among(by: Membership, transitions: Collection[Transition[M]], row: M) -> list[Transition[M]]:
+def allowed_among[M: Model](by: Membership, transitions: Collection[Transition[M]], row: M) -> list[Transition[M]]:
     """Return the transitions that `by` may apply to the row now, in one query. Use it on pages with many buttons."""
     state = getattr(row, "state", None)
     fitting = [
@@ -248,12 +245,12 @@ def allowed_among(by: Membership, transitions: Collection[Transition[M]], row: M
     return _permitted_choices(fitting, fitting[0], row, [candidate.conditions(by) for candidate in fitting])
 
 
-def who_may(accounts: Sequence[Membership], transition: Transition[M], row: M) -> list[Membership]:
+def who_may[M: Model](accounts: Sequence[Membership], transition: Transition[M], row: M) -> list[Membership]:
     """Return the memberships that have permission for this row, whatever its state, in one query."""
     return _permitted_choices(accounts, transition, row, [transition.people(by) for by in accounts])
 
 
-def _permitted_choices(
+def _permitted_choices[T, M: Model](
     choices: Sequence[T], of: Transition[M], row: M, conditions: Sequence[Sequence[Condition]]
 ) -> list[T]:
     """Return the choices whose conditions all hold for the row. A condition that several share is evaluated once."""
@@ -271,7 +268,7 @@ def _all_of(holds: Sequence[Q]) -> ExpressionWrapper[Q]:
     return ExpressionWrapper(reduce(and_, holds), BooleanField())
 
 
-def action(transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Callable[P, R]]:
+def action[**P, R, M: Model](transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Callable[P, R]]:
     """Turn a function into the atomic action for a transition.
 
     Its arguments are keyword-only: the row first, and `by`. The decorator locks and reloads the row, then checks the
@@ -280,7 +277,7 @@ def action(transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Call
     """
 
     def make(function: Callable[P, Logged[R]]) -> Callable[P, R]:
-        subject, *others = inspect.signature(function).parameters.values()
+        subject, *others = inspect.signature(function, annotation_format=Format.STRING).parameters.values()
         if "by" not in {p.name for p in others} or any(
             p.kind not in {p.KEYWORD_ONLY, p.VAR_KEYWORD} for p in (subject, *others)
         ):

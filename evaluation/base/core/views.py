@@ -1,12 +1,11 @@
 """Helpers for views: who may open a page, and how its form runs an action."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import wraps
-from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, TypeVar
+from typing import TYPE_CHECKING, Any, Concatenate
 
 from django.contrib import messages
+from django.db.models import Model
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -22,13 +21,11 @@ if TYPE_CHECKING:
     from django.forms import BaseForm
 
     from documents.forms.answering import Context
-    from evaluation.base.core.transitions import M, Transition
+    from evaluation.base.core.transitions import Transition
     from evaluation.base.roster.models import Membership
     from evaluation.base.roster.requests import MemberRequest
 
-P = ParamSpec("P")
-R = TypeVar("R", bound=HttpResponseBase)
-View = Callable[Concatenate["MemberRequest", P], R]
+type View[**P, R] = Callable[Concatenate["MemberRequest", P], R]
 
 FIRST_YEAR = 2000
 
@@ -49,17 +46,17 @@ def year_so_far(request: HttpRequest) -> dict[str, int]:
     return {"year": year, "other_year": this_year - 1 if year == this_year else this_year}
 
 
-def only_who_may(transition: Transition[Any]) -> Callable[[View[P, R]], View[P, R]]:
+def only_who_may[**P, R: HttpResponseBase](transition: Transition[Any]) -> Callable[[View[P, R]], View[P, R]]:
     """Return a view decorator that answers 404 unless the user's role could ever perform this transition."""
     return _only_if(transition.role_may)
 
 
-def only_for(*roles: str) -> Callable[[View[P, R]], View[P, R]]:
+def only_for[**P, R: HttpResponseBase](*roles: str) -> Callable[[View[P, R]], View[P, R]]:
     """Return a view decorator that answers 404 unless the user has one of these roles. Use it for read-only pages."""
     return _only_if(lambda by: by.role in roles)
 
 
-def _only_if(admits: Callable[[Membership], bool]) -> Callable[[View[P, R]], View[P, R]]:
+def _only_if[**P, R: HttpResponseBase](admits: Callable[[Membership], bool]) -> Callable[[View[P, R]], View[P, R]]:
     def guarded(view: View[P, R]) -> View[P, R]:
         @wraps(view)
         def checked(request: MemberRequest, /, *args: P.args, **kwargs: P.kwargs) -> R:
@@ -72,7 +69,7 @@ def _only_if(admits: Callable[[Membership], bool]) -> Callable[[View[P, R]], Vie
     return guarded
 
 
-def actor(request: MemberRequest, transition: Transition[M], row: M) -> Membership:
+def actor[M: Model](request: MemberRequest, transition: Transition[M], row: M) -> Membership:
     """Return the membership to check permission with: the user's own, or as a recorder if the user may only record."""
     by = request.membership
     if transition.recorded and not transition.may(by, row) and may_record(by, transition, row, in_any_state=True):
@@ -80,7 +77,7 @@ def actor(request: MemberRequest, transition: Transition[M], row: M) -> Membersh
     return by
 
 
-def check_form(request: MemberRequest, transition: Transition[M], row: M) -> None:
+def check_form[M: Model](request: MemberRequest, transition: Transition[M], row: M) -> None:
     """On GET, check the whole transition. On POST, check only permission, so a refused form keeps its input."""
     ask = transition.permit if request.method == "POST" else transition.check
     ask(actor(request, transition, row), row)
@@ -114,7 +111,7 @@ def answer(
     )
 
 
-def do_each(request: MemberRequest, do: Callable[[M], object], rows: QuerySet[M], *, chosen: int) -> int:
+def do_each[M: Model](request: MemberRequest, do: Callable[[M], object], rows: QuerySet[M], *, chosen: int) -> int:
     """Run an action on each row and return how many succeeded. Add a warning message for what was skipped.
 
     `chosen` is the number of rows that the user selected. `rows` are those of them that still need the action.

@@ -218,7 +218,7 @@ class UnreadableTable(Refusal):
         super().__init__(why=why, now=UNREADABLE_NOW.get(reason, self.now), most=number)
 
     @classmethod
-    def of(cls, unreadable: "UnreadableFile") -> "UnreadableTable":
+    def of(cls, unreadable: UnreadableFile) -> UnreadableTable:
         return cls(unreadable.reason, unreadable.limit, unreadable.most)
 
 

@@ -1,7 +1,5 @@
 """What the roster and its imports ask of higher apps."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

@@ -67,4 +67,4 @@ class MemberRequest(HttpRequest):
     user: User
     membership: Membership
     memberships: list[Membership]
-    htmx: "HtmxDetails"
+    htmx: HtmxDetails

@@ -2,16 +2,13 @@
 
 import functools
 from collections.abc import Callable
-from typing import Any, ParamSpec, TypeVar, cast
+from typing import Any, cast
 
 from django.db.models import QuerySet
 
 from evaluation.base.roster.errors import OwnEntry
 from evaluation.base.roster.models import Deputy, Membership, User
 from evaluation.base.roster.queries.people import deputies_behind_within_query
-
-P = ParamSpec("P")
-R = TypeVar("R")
 
 
 def _deputies(by: Membership) -> QuerySet[Deputy]:
@@ -21,7 +18,7 @@ def _deputies(by: Membership) -> QuerySet[Deputy]:
 OWN_ROWS: list[Callable[[Membership], QuerySet[Any]]] = [_deputies]  # later modules add theirs
 
 
-def stays_aside(function: Callable[P, R]) -> Callable[P, R]:
+def stays_aside[**P, R](function: Callable[P, R]) -> Callable[P, R]:
     """Below `@action`: what was taken for the actor before it must still be so afterwards. Raises OwnEntry."""
 
     @functools.wraps(function)

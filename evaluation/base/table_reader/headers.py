@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, fields
 from itertools import islice, zip_longest
-from typing import Literal, TypeVar
+from typing import Literal
 
 from evaluation.base.table_reader.cells import role_in, squeezed
 from evaluation.base.table_reader.entitlement import meanings, names_voting
@@ -13,7 +13,6 @@ from evaluation.base.table_reader.remarks import Remark, as_remark, remark_of
 from evaluation.base.table_reader.rows import PERSONAL_COLUMNS, AttendanceRow, DeputyRow, VoterRow
 from evaluation.base.table_reader.sheets import Cells
 
-T = TypeVar("T")
 Kind = Literal["deputies", "voters", "attendance"]
 KINDS: tuple[Kind, ...] = ("deputies", "voters", "attendance")
 _TITLE_YEAR = r"(?<![\d—–~至-])20\d\d(?!\d|年\d+月|[./\-]\d\d?(?!\d)|年?[—–~至-])"
@@ -103,7 +102,7 @@ class Header:
     def row(self) -> int:
         return self.first_row + self.line + 1
 
-    def titled(self, find: Callable[[str], T | None]) -> T | None:
+    def titled[T](self, find: Callable[[str], T | None]) -> T | None:
         """What the title says, else the name of the sheet, else that of the file."""
         return next((found for text in (self.title, *self.titles) if (found := find(text)) is not None), None)
 

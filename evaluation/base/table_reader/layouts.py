@@ -104,7 +104,7 @@ class Layout:
     passed_over: str = POSTS
     carried: tuple[str, ...] = ()
     rearrange: Callable[[Cells], Cells] | None = None
-    complete: Callable[["ListReader"], None] | None = None
+    complete: Callable[[ListReader], None] | None = None
     printed: tuple[str, ...] = ()
     spellings: Spellings = NO_NAMES
     namesakes: Namesakes = field(default_factory=dict)

@@ -1,7 +1,5 @@
 """What the archive asks of reviews, statistics and `workflows`."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

@@ -336,7 +336,7 @@ class LetterNumber(models.Model):
         """Return the printed number. One without a prefix gets its issuer and series in front: 纪要2026年第3期."""
         return f"{self.issuer}{NAMES[Form(self.series)]}{self.printed}" if self.series else self.printed
 
-    def of_its_series(self) -> "models.QuerySet[LetterNumber]":
+    def of_its_series(self) -> models.QuerySet[LetterNumber]:
         """Return the numbers of the same year and sequence. Without a prefix, each issuer has its own sequence."""
         same = LetterNumber.objects.filter(congress=self.congress, series=self.series, code=self.code, year=self.year)
         return same.filter(issuer=self.issuer) if self.series else same

@@ -1,7 +1,5 @@
 """Lists of the archive."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.utils.translation import gettext, ngettext

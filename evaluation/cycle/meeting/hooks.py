@@ -1,7 +1,5 @@
 """What a meeting asks of the archive."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

@@ -1,7 +1,5 @@
 """What opinions ask of the later stages."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

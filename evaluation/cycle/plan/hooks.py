@@ -1,7 +1,5 @@
 """What a plan asks of the later stages and of `workflows`."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

@@ -94,7 +94,7 @@ class ResultWarning:
     words: str
 
     @classmethod
-    def of(cls, facts: Mapping[str, Any]) -> "ResultWarning":
+    def of(cls, facts: Mapping[str, Any]) -> ResultWarning:
         return cls(tuple(facts["counts"]), Threshold.of(facts), facts["words"])
 
     def applies(self, counts: Mapping[str, int], bases: Mapping[Base, int]) -> bool:
@@ -121,7 +121,7 @@ class Coverage:
     due_level: str = ""  # `every_years` and `once_a_term` hold for this level alone; likewise
 
     @classmethod
-    def of(cls, facts: Mapping[str, Any]) -> "Coverage":
+    def of(cls, facts: Mapping[str, Any]) -> Coverage:
         share = Fraction(facts["share_a_year"]) if facts["share_a_year"] else None
         return cls(
             every_years=int(facts["every_years"]),

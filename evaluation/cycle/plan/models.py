@@ -15,11 +15,11 @@ from evaluation.cycle.plan.subjects import KINDS, Subject
 
 
 class PlanQuerySet(models.QuerySet["Plan"]):
-    def years(self) -> "PlanQuerySet":
+    def years(self) -> PlanQuerySet:
         """Return the yearly plans for deputies, without single meetings and reviews."""
         return self.exclude(process__in=NO_YEAR)
 
-    def single_meetings(self) -> "PlanQuerySet":
+    def single_meetings(self) -> PlanQuerySet:
         return self.filter(process=Process.MEETING)
 
 

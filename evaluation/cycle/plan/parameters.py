@@ -602,7 +602,7 @@ class Rules:
         return max(self.voters_minimum, ceil((self.voters_share or 0) * electorate))
 
     @classmethod
-    def of(cls, parameters: Mapping[str, Mapping[str, Any]]) -> "Rules":
+    def of(cls, parameters: Mapping[str, Mapping[str, Any]]) -> Rules:
         """Read `Plan.parameters`. Raises KeyError or ValueError for a parameter that is missing or unreadable."""
         return cls(**{key: each.read(parameters, key) for key, each in PARAMETERS.items()})
 

@@ -33,7 +33,7 @@ class Offer:
     label: Promise
     about: Promise
     page: str = ""  # a URL name that takes the plan's code
-    each: "Callable[[Assessment], tuple[str, str]] | None" = None  # or a link for each subject with a result
+    each: Callable[[Assessment], tuple[str, str]] | None = None  # or a link for each subject with a result
 
 
 @dataclass(frozen=True, slots=True)

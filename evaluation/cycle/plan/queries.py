@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from datetime import date
 from hashlib import sha256
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.db.models.expressions import Combinable
@@ -24,8 +24,6 @@ from evaluation.cycle.plan.states import Delivery, Participation, PlanState, Pro
 from evaluation.cycle.plan.subjects import subject_key
 from voting.models import Poll
 from voting.states import State
-
-C = TypeVar("C", bound=Closing)
 
 A_YEAR = "year"  # in place of a stage, for what an office with single meetings alone has no use for
 HELPERS = frozenset({Role.COLLECTOR, Role.TELLER})  # see a plan's title but cannot open its pages
@@ -217,7 +215,7 @@ def open_term(congress: Congress, year: int | None = None) -> Term | None:
     return congress.terms.filter(ended_on__isnull=True).order_by("-number").first()
 
 
-def current_closing(kind: type[C], assessment: Assessment) -> C | None:
+def current_closing[C: Closing](kind: type[C], assessment: Assessment) -> C | None:
     """The closing that holds now; None while it is open."""
     rows = kind._default_manager.filter(assessment=assessment, reopened_at=None)  # noqa: SLF001 - Django documents it
     return rows.select_related("closed_by__user").last()

@@ -7,8 +7,6 @@ The functions at the end build query expressions. Their `path` is the lookup pre
 as "result__assessment__".
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.db.models import BigIntegerField, Case, CharField, F, Q, QuerySet, Value, When

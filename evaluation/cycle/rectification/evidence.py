@@ -1,7 +1,5 @@
 """Validate evidence files by their magic bytes, never by file name."""
 
-from __future__ import annotations
-
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 

@@ -196,7 +196,7 @@ class Item(Case, Worded):
 
 
 class StandingDecisions(models.Manager["Decision"]):
-    def get_queryset(self) -> models.QuerySet["Decision"]:
+    def get_queryset(self) -> models.QuerySet[Decision]:
         return super().get_queryset().filter(is_stale=False)
 
 

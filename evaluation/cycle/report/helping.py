@@ -21,8 +21,8 @@ if TYPE_CHECKING:
 
 class Help(NamedTuple):
     changed: Callable[[DutyReport], str]
-    done: "StrOrPromise"
-    nothing_to_do: "StrOrPromise"
+    done: StrOrPromise
+    nothing_to_do: StrOrPromise
 
 
 def _headings(report: DutyReport) -> list[str]:

@@ -1,7 +1,5 @@
 """What duty reports ask of the later stages and of the points."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

@@ -1,7 +1,5 @@
 """What results ask of their papers and of higher apps."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

@@ -1,7 +1,5 @@
 """Lists of results: exactly what the reader sees on the pages, counts and shares as numbers."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from django.db.models import prefetch_related_objects

@@ -116,7 +116,7 @@ class Outline(Details):
         """All that the meeting's list of people follows from."""
         return self.reporting, self.voters, self.voter_count, self.voting_by
 
-    def voters_beyond(self, other: "Outline") -> list[TypedName]:
+    def voters_beyond(self, other: Outline) -> list[TypedName]:
         """Those who are added, if all of the other's still vote; without a name where only the number has grown."""
         if bool(self.voters) != bool(other.voters) or not set(other.voters) <= set(self.voters):
             return []
@@ -125,7 +125,7 @@ class Outline(Details):
             return []
         return added or [TypedName("")] * (self.voter_count - other.voter_count)
 
-    def has_vote_of(self, other: "Outline") -> bool:
+    def has_vote_of(self, other: Outline) -> bool:
         """Whether slips that were printed for the other are right for this one."""
         if self.voters_beyond(other):
             other = replace(other, voters=self.voters, voter_count=self.voter_count)

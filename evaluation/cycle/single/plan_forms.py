@@ -150,11 +150,11 @@ class JoinForm(forms.Form):
 class NewcomerForm(forms.Form):
     """Its cleaned data are the arguments of `add_to_year`."""
 
-    mandate: "forms.ModelChoiceField[Any]" = forms.ModelChoiceField(label=_("Deputy"), queryset=None, required=False)
+    mandate: forms.ModelChoiceField[Any] = forms.ModelChoiceField(label=_("Deputy"), queryset=None, required=False)
     name = forms.CharField(label=_("Or a name that is not on the roster"), max_length=LONGEST_NAME, required=False)
     post = forms.CharField(label=_("Post"), max_length=LONGEST_POST, required=False)
-    reviewer: "forms.ModelChoiceField[Any]" = forms.ModelChoiceField(label=_("Handled by"), queryset=None)
-    meeting: "forms.ModelChoiceField[Any]" = forms.ModelChoiceField(
+    reviewer: forms.ModelChoiceField[Any] = forms.ModelChoiceField(label=_("Handled by"), queryset=None)
+    meeting: forms.ModelChoiceField[Any] = forms.ModelChoiceField(
         label=_("Also put on the agenda of"),
         help_text=_("Possible until the ballots are printed, also during the meeting."),
         queryset=None,

@@ -1,7 +1,5 @@
 """Tables for annual appraisals."""
 
-from __future__ import annotations
-
 from decimal import Decimal
 from functools import cached_property
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """What the points ask of the appraisal."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

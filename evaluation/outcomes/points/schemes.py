@@ -9,14 +9,12 @@ from dataclasses import MISSING, fields
 from decimal import Decimal
 from functools import cache
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from evaluation.outcomes.points.rules import Band, Heading, Line, Table
 
 PRESETS = Path(__file__).parent / "presets"
 NUMBERS = {"points", "cap", "floor", "at_least", "per_extra", "per_missing", "base"}
-
-R = TypeVar("R", Line, Heading, Band, Table)
 
 
 @cache
@@ -63,7 +61,7 @@ def _line(data: Mapping[str, Any]) -> Line:
     return _made(Line, {**data, "by_role": by_role, **lists})
 
 
-def _made(kind: type[R], data: Mapping[str, Any]) -> R:
+def _made[R: (Line, Heading, Band, Table)](kind: type[R], data: Mapping[str, Any]) -> R:
     values: dict[str, Any] = {name: _number(value) if name in NUMBERS else value for name, value in data.items()}
     return kind(**values)
 

@@ -1,7 +1,5 @@
 """Lists of points."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from django.urls import reverse

@@ -54,7 +54,7 @@ class Content(TypedDict):
 
 @action(WRITE)
 def write_article(
-    *, congress: Congress, by: Membership, photos: "Sequence[File[bytes]]" = (), **content: Unpack[Content]
+    *, congress: Congress, by: Membership, photos: Sequence[File[bytes]] = (), **content: Unpack[Content]
 ) -> Logged[Article]:
     article = _save(Article(congress=congress), content)
     _add_pictures(article, photos)
@@ -66,7 +66,7 @@ def edit_article(
     *,
     article: Article,
     by: Membership,
-    photos: "Sequence[File[bytes]]" = (),
+    photos: Sequence[File[bytes]] = (),
     removed: Collection[int] = (),
     **content: Unpack[Content],
 ) -> Logged[Article]:
@@ -87,7 +87,7 @@ def delete_article(*, article: Article, by: Membership, reason: str = "") -> Log
     return Logged(None, facts)
 
 
-def _add_pictures(article: Article, photos: "Sequence[File[bytes]]") -> None:
+def _add_pictures(article: Article, photos: Sequence[File[bytes]]) -> None:
     last = max(article.pictures.values_list("number", flat=True), default=0)
     for number, (image, _taken_on) in enumerate(list(shrunk(photos)), last + 1):
         Picture(article=article, number=number).image.save("picture.jpg", image)
@@ -104,7 +104,7 @@ def _save(article: Article, content: Content) -> Article:
 
 @action(AGREE)
 def save_profile(
-    *, deputy: Deputy, by: Membership, words: str, shows_post: bool, photo: "File[bytes] | None" = None, phone: str = ""
+    *, deputy: Deputy, by: Membership, words: str, shows_post: bool, photo: File[bytes] | None = None, phone: str = ""
 ) -> Logged[Profile]:
     """Save the profile details that the deputy consents to publish. Raises NoPhotograph."""
     profile = Profile.objects.filter(deputy=deputy).first() or Profile(deputy=deputy)

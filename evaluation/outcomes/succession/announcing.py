@@ -52,7 +52,7 @@ class Changes:
     counted_on: date | None = None  # of `remaining`, if that is not `day`
 
     @property
-    def parts(self) -> list["Changes"]:
+    def parts(self) -> list[Changes]:
         """One for each body that announces: a town's congress what ended, its presidium who came.
 
         The presidium also announces that a chair's post has ended (选举法 arts. 54, 56).
@@ -72,7 +72,7 @@ class Changes:
         changed += [(CAME, mandate) for mandate in self.by_elected]
         return {row_key(change, mandate): mandate.deputy.name for change, mandate in changed}
 
-    def only(self, rows: Collection[str]) -> "Changes":
+    def only(self, rows: Collection[str]) -> Changes:
         """Return the changes that have one of these keys."""
         departed = [each for each in self.departed if row_key(LEFT, each[0]) in rows]
         chairs = [each for each in self.chairs if row_key(POST, each[0]) in rows]

@@ -1,7 +1,5 @@
 """What duty records ask of the points and the stations."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from documents.registry import Registry

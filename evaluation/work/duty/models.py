@@ -68,7 +68,7 @@ class Activity(models.Model):
 
 
 class ListedAttendances(models.Manager["Attendance"]):
-    def get_queryset(self) -> "models.QuerySet[Attendance]":
+    def get_queryset(self) -> models.QuerySet[Attendance]:
         return super().get_queryset().filter(unseated=False)
 
 

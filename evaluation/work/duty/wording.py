@@ -1,7 +1,5 @@
 """Status labels and their CSS classes: done, now, late or later."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.utils.translation import gettext_lazy as _

@@ -42,7 +42,7 @@ def add_text(
     shelf: str,
     text: str = "",
     title: str = "",
-    file: "File[bytes] | None" = None,
+    file: File[bytes] | None = None,
     is_shared: bool = False,
     read_by: date | None = None,
     replaces: bool = False,

@@ -217,7 +217,7 @@ class SuggestionsImporter(ReplacingImporter):
             raise PreviewGone
         return intake
 
-    def series_of(self, data: bytes, raised_on: "date | None") -> str:
+    def series_of(self, data: bytes, raised_on: date | None) -> str:
         """Return the only session that has rows of this list, by number, title and year, if it has at least half.
 
         Where none has any, it is the one in the list's title.

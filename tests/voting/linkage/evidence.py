@@ -3,8 +3,6 @@
 A guess is a list of trackers in the supposed order of casting. Rows with equal values are put in random order.
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import json
@@ -206,12 +204,12 @@ def keys_in(file: Path) -> Iterator[bytes]:
         return
     try:
         content = json.loads(file.read_text())
-    except (ValueError, UnicodeDecodeError):
+    except ValueError, UnicodeDecodeError:
         return
     for value in content.values() if isinstance(content, dict) else ():
         try:
             raw = base64.b64decode(str(value), validate=True)
-        except (ValueError, binascii.Error):
+        except ValueError, binascii.Error:
             continue
         if len(raw) == 32:
             yield raw

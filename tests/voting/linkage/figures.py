@@ -5,8 +5,6 @@ on average, with variance one. Over N permutations the right links are as good a
 raises the alarm when it has more than chance gives once in ALARM, divided by the number of sources asked.
 """
 
-from __future__ import annotations
-
 import math
 import random
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Runs the attack, in a process with its own database."""
 
-from __future__ import annotations
-
 import logging
 import os
 import random

@@ -4,8 +4,6 @@ Each leak has its own tables. Everything else in them is in random order, so tha
 very leak.
 """
 
-from __future__ import annotations
-
 import logging
 import random
 from contextlib import contextmanager, nullcontext

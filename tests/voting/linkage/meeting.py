@@ -3,8 +3,6 @@
 The insider knows the exact order of casting, which is the best case for the attack. `truth` is used only for scoring.
 """
 
-from __future__ import annotations
-
 import logging
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING

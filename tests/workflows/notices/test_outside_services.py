@@ -127,8 +127,8 @@ def test_the_office_enters_the_secret_and_sends_a_test(people: People, signed_in
 )
 def test_the_port_decides_how_mail_is_encrypted(monkeypatch: pytest.MonkeyPatch, url, port, ssl, tls) -> None:
     monkeypatch.setenv("EMAIL_URL", url)
-    chosen = {"EMAIL_USE_SSL": False, "EMAIL_USE_TLS": False} | mail_settings(environ.Env())
-    assert (chosen["EMAIL_PORT"], chosen["EMAIL_USE_SSL"], chosen["EMAIL_USE_TLS"]) == (port, ssl, tls)
+    chosen = mail_settings(environ.Env())["MAILERS"]["default"]["OPTIONS"]
+    assert (chosen["port"], chosen["use_ssl"], chosen["use_tls"]) == (port, ssl, tls)
 
 
 @pytest.fixture
@@ -150,7 +150,7 @@ def test_a_test_mail_arrives_or_shows_the_servers_reason(people: People, signed_
     assert "邮件服务器已接收" in tried()
     settings.DEFAULT_FROM_EMAIL = "other@example.org"
     assert "553 Mail from must equal" in tried()
-    settings.EMAIL_HOST_PASSWORD = "the sign-in password"
+    settings.MAILERS["default"]["OPTIONS"]["password"] = "the sign-in password"
     assert "535 Error: 请使用授权码登录" in tried()
     settings.MAIL_LEAVES = False
     assert "测试消息未发出" in tried()

@@ -99,8 +99,7 @@ def test_the_office_is_not_told_to_call_itself(people: People) -> None:
 
 
 def test_a_mail_server_that_does_not_answer_is_tried_again(people: People, settings: Settings) -> None:
-    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
-    settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", 9
+    settings.MAILERS = {"default": {"OPTIONS": {"host": "127.0.0.1", "port": 9}}}
     people.deputy.user.email = "miao@example.org"
     people.deputy.user.save()
     notify(people)

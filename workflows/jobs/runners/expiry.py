@@ -6,7 +6,6 @@ The sweeper calls these functions for all offices at once, so an error in one ro
 import logging
 from collections.abc import Callable, Iterable
 from datetime import timedelta
-from typing import TypeVar
 
 from django.db import transaction
 from django.db.models import Min, Model
@@ -22,7 +21,6 @@ from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import unescalated
 
 logger = logging.getLogger(__name__)
-M = TypeVar("M", bound=Model)
 
 
 def expire_answers() -> int:
@@ -64,7 +62,7 @@ def _escalate(item: Item) -> int:
     return 1
 
 
-def _each(rows: Iterable[M], step: Callable[[M], int]) -> int:
+def _each[M: Model](rows: Iterable[M], step: Callable[[M], int]) -> int:
     """Call `step` for each row, logging any exception and continuing. Return the sum of the results."""
     done = 0
     for row in rows:

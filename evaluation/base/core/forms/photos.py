@@ -1,7 +1,5 @@
 """Photo uploads: a form field, plus resizing and metadata removal before storage."""
 
-from __future__ import annotations
-
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 

@@ -1,10 +1,9 @@
 """Adds fields to an action's form, so that the office can record the action on somebody's behalf (代录)."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from django import forms
+from django.db.models import Model
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
@@ -12,7 +11,7 @@ from documents.forms.fields import DayField, DayInput
 from documents.forms.seen import decides_on
 from evaluation.base.core.forms.scans import ScansField
 from evaluation.base.core.recording import FIRST_DAY, THE_OFFICE, recording
-from evaluation.base.core.transitions import M, Transition, may_record
+from evaluation.base.core.transitions import Transition, may_record
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -21,11 +20,10 @@ if TYPE_CHECKING:
     from evaluation.base.roster.models import Membership
     from evaluation.base.roster.requests import MemberRequest
 
-F = TypeVar("F", bound=forms.BaseForm)
 FIELDS = DAY, OWNER, SCANS, NOTE = "recorded_on", "recorded_for", "recorded_scans", "recorded_note"
 
 
-def offer_recording(
+def offer_recording[F: forms.BaseForm, M: Model](
     form: F, request: MemberRequest, transition: Transition[M], row: M, *, day: str = "", scans: bool = True
 ) -> F:
     """Add fields for the day, scans and a note to the form, if this user may record the transition.

@@ -1,7 +1,5 @@
 """Reads uploaded scans: photos, PDF and Word files. The file type is detected from the content."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any

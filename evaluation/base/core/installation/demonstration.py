@@ -88,7 +88,7 @@ def progress() -> Progress | None:
     """Return the saved progress, or None if the demonstration is complete."""
     try:
         return Progress(**json.loads(_progress_file().read_bytes()))
-    except (FileNotFoundError, PermissionError):  # Windows refuses to open a file that is being replaced
+    except FileNotFoundError, PermissionError:  # Windows refuses to open a file that is being replaced
         return None
 
 

@@ -55,7 +55,7 @@ class Opening:
     meeting: str = ""
 
     @classmethod
-    def here(cls, address: str, purpose: Purpose, last_day: date, meeting: str = "") -> "Opening":
+    def here(cls, address: str, purpose: Purpose, last_day: date, meeting: str = "") -> Opening:
         """Return an opening for the network on which the computer has this address now."""
         return cls(address, router_of(address), purpose, last_day, meeting)
 
@@ -85,7 +85,7 @@ def openings() -> list[Opening]:
     """Return the openings that have not expired, newest last. If the file cannot be read, there are none."""
     try:
         stored = [_opening(**entry) for entry in json.loads(marker(OPENINGS).read_bytes())]
-    except (OSError, ValueError, TypeError):
+    except OSError, ValueError, TypeError:
         return []
     return [opening for opening in stored if opening.last_day >= timezone.localdate()]
 

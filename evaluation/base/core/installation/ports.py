@@ -25,7 +25,7 @@ def read_port(file: Path) -> int | None:
     """Return the port stored in the file, or None if the file is missing or holds no valid port."""
     try:
         port = int(file.read_text(encoding="utf-8-sig"))
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     return port if port in PORTS else None
 

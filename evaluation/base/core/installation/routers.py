@@ -24,7 +24,7 @@ def router_of(address: str) -> str:
         if not gateway:
             return ""
         neighbours = (LINUX_TABLES / "arp").read_text(encoding="ascii") if UNIX else _output("arp", "-a", "-N", address)
-    except (OSError, ValueError, subprocess.SubprocessError):
+    except OSError, ValueError, subprocess.SubprocessError:
         return ""
     entry = re.search(rf"^\s*{re.escape(gateway)}\s.*?({_HARDWARE_ADDRESS})", neighbours, re.MULTILINE)
     return entry[1] if entry and entry[1].strip("0:-") else ""  # zeros while the router has not answered

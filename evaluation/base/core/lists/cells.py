@@ -63,7 +63,7 @@ def reader(column: Any, example: object) -> Callable[[Any], object]:
             pass  # fall back on the library's accessor, which handles more cases but is ten times slower
         try:
             return path.resolve(record)
-        except (AttributeError, KeyError, TypeError, ValueError):
+        except AttributeError, KeyError, TypeError, ValueError:
             return None  # the column decides whether this is an error
 
     if not isinstance(example, Model) or not (labels := dict(getattr(path.get_field(example), "flatchoices", ()))):

@@ -4,8 +4,6 @@
 columns this user may export: a stored column that the view does not offer is left out.
 """
 
-from __future__ import annotations
-
 from dataclasses import asdict, dataclass, replace
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any, NamedTuple

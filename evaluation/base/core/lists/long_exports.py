@@ -1,7 +1,5 @@
 """Background Excel export of long lists: a worker repeats the request as the user who made it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from uuid import uuid4
 

@@ -1,7 +1,7 @@
 """Sorts people's names in the order that the office chose: by pinyin or by stroke count (姓氏笔画)."""
 
 from collections.abc import Callable, Iterable
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from django.db.models import Case, CharField, F, Q, TextChoices, When
 from django.utils.translation import gettext_lazy as _
@@ -10,8 +10,6 @@ from documents.strokes import stroke_key, unknown_characters
 
 if TYPE_CHECKING:
     from evaluation.base.roster.models import Congress
-
-Item = TypeVar("Item")
 
 
 class NameOrder(TextChoices):
@@ -28,7 +26,7 @@ def name_key(path: str = "") -> Case:
     return Case(by_strokes, default=F(f"{path}pinyin"), output_field=CharField())
 
 
-def as_listed(congress: "Congress", people: Iterable[Item], name: Callable[[Item], str]) -> list[Item]:
+def as_listed[Item](congress: Congress, people: Iterable[Item], name: Callable[[Item], str]) -> list[Item]:
     """Return the people in the order for papers: by strokes if the office chose that, otherwise as given."""
     if congress.name_order != NameOrder.STROKES:
         return list(people)

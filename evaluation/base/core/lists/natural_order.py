@@ -7,14 +7,13 @@ replacements.
 import re
 from collections.abc import Callable, Iterable
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.models import CharField, Func
 
 from documents.sandbox.numerals import numeral
 
-Item = TypeVar("Item")
 _NUMERALS, _DIGITS = "零〇一二三四五六七八九０１２３４５６７８９", "001234567890123456789"
 _FIGURES = f"0-9{_NUMERALS}十百"
 _TO_DIGITS = str.maketrans(_NUMERALS, _DIGITS)
@@ -76,7 +75,7 @@ def add_sqlite_function(*, connection: BaseDatabaseWrapper, **_signal: Any) -> N
         )
 
 
-def numbered_in_order(items: Iterable[Item], name: Callable[[Item], str]) -> list[Item]:
+def numbered_in_order[Item](items: Iterable[Item], name: Callable[[Item], str]) -> list[Item]:
     """Return the items in the given order, but group names that differ only in their numbers and sort each group."""
     series: dict[str, list[Item]] = {}
     for item in items:

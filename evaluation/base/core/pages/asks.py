@@ -3,8 +3,6 @@
 Use them for what goes to thousands of people, such as invitations, where to-dos would need a row per person.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 

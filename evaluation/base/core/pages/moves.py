@@ -1,14 +1,13 @@
 """Action buttons on a detail page, each with its transition and form."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Generic, cast
+from typing import TYPE_CHECKING, cast
 
+from django.db.models import Model
 from django.utils import timezone
 
 from evaluation.base.core.recording import recording
-from evaluation.base.core.transitions import M, Transition, allowed_among
+from evaluation.base.core.transitions import Transition, allowed_among
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -20,7 +19,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class Move(Generic[M]):
+class Move[M: Model]:
     """An action button on a detail page. `name` is its URL slug, `button` its label, and `help` explains its effect."""
 
     name: str
@@ -37,14 +36,14 @@ class Move(Generic[M]):
         return bool(cast("type[Form]", self.form).base_fields) or bool(self.help)
 
 
-def possible(moves: Iterable[Move[M]], row: M, by: Membership) -> list[Move[M]]:
+def possible[M: Model](moves: Iterable[Move[M]], row: M, by: Membership) -> list[Move[M]]:
     """Return the moves that `by` may perform on the row now, in one query."""
     candidates = list(moves)
     may = allowed_among(by, [move.transition for move in candidates], row)
     return [move for move in candidates if move.transition in may]
 
 
-def recordable(moves: Iterable[Move[M]], row: M, by: Membership) -> list[Move[M]]:
+def recordable[M: Model](moves: Iterable[Move[M]], row: M, by: Membership) -> list[Move[M]]:
     """Return the moves that `by` may record for somebody else now but cannot perform in person. At most one query."""
     others = [move for move in moves if move.transition.recorded and not move.transition.role_may(by)]
     return possible(others, row, recording(by, on=timezone.localdate()))

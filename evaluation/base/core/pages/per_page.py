@@ -6,12 +6,9 @@ Active only during GET requests. Actions and jobs change rows, so they always qu
 from collections.abc import Callable, Hashable
 from contextvars import ContextVar
 from functools import wraps
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from django.http import HttpRequest, HttpResponse
-
-A = TypeVar("A", bound=Hashable)
-R = TypeVar("R")
 
 _answers: ContextVar[dict[Hashable, Any] | None] = ContextVar("answers", default=None)
 
@@ -20,7 +17,7 @@ def is_page() -> bool:
     return _answers.get() is not None
 
 
-def once_per_page(query: Callable[[A], R]) -> Callable[[A], R]:
+def once_per_page[A: Hashable, R](query: Callable[[A], R]) -> Callable[[A], R]:
     """Cache a one-argument query. Callers share the result and must not mutate it."""
 
     @wraps(query)

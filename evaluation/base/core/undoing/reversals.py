@@ -3,9 +3,8 @@
 An app registers them in its `reversals.py`, and links to them with the tags in `templatetags/way_back.py`.
 """
 
-from __future__ import annotations
-
 import inspect
+from annotationlib import Format
 from dataclasses import KW_ONLY, dataclass
 from typing import TYPE_CHECKING, Any, cast
 
@@ -54,7 +53,7 @@ class Reversal:
 
     @property
     def arguments(self) -> Mapping[str, inspect.Parameter]:
-        return inspect.signature(self.action).parameters
+        return inspect.signature(self.action, annotation_format=Format.STRING).parameters
 
     def url(self, row: Model) -> str:
         return reverse("take_back", args=[self.transition.name, row.pk])

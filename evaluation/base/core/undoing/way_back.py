@@ -4,11 +4,9 @@ Transitions are referred to by their names in the audit log. That lets two trans
 app refer to a transition of a higher app.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import Enum, auto
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from django.utils.functional import Promise
@@ -58,7 +56,7 @@ class Irreversible:
     reason: str | Promise
 
 
-WayBack: TypeAlias = Undo | Correction | Harmless | Irreversible
+type WayBack = Undo | Correction | Harmless | Irreversible
 
 IRREVERSIBLE: dict[str, Irreversible] = {}  # by the transition's name
 UNCHANGING: set[str] = set()  # the names of the transitions with `back=NO_CHANGE`

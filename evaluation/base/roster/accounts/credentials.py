@@ -1,7 +1,5 @@
 """Makes initial passwords and the secrets of sign-in cards."""
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 from typing import TYPE_CHECKING

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import QuerySet
 
@@ -12,10 +12,8 @@ from evaluation.base.roster.models import Congress, ListedPerson
 from evaluation.base.roster.parsing import AttendanceRow, VoterRow
 from evaluation.base.roster.parsing.identity import marks_of
 
-Row = TypeVar("Row", bound=VoterRow | AttendanceRow)
 
-
-def compare_listed(
+def compare_listed[Row: VoterRow | AttendanceRow](
     model: type[ListedPerson],
     congress: Congress,
     rows: Iterable[Row],
@@ -39,7 +37,7 @@ def compare_listed(
     return steps, identified
 
 
-def _with_votes(row: Row, person: ListedPerson | None, answers: Answers) -> Row:
+def _with_votes[Row: VoterRow | AttendanceRow](row: Row, person: ListedPerson | None, answers: Answers) -> Row:
     if answer := answers.get(f"votes:{row.row}"):
         return replace(row, votes=answer == "yes")
     if person is not None and not row.entitlement.words and row.entitlement.votes:
@@ -49,7 +47,7 @@ def _with_votes(row: Row, person: ListedPerson | None, answers: Answers) -> Row:
     return row
 
 
-def _changes(person: ListedPerson, row: Row) -> list[Change]:
+def _changes[Row: VoterRow | AttendanceRow](person: ListedPerson, row: Row) -> list[Change]:
     known = {name: getattr(person, name) for name in person.FROM_TABLE}
     known |= {name: str(known[name] or "") for name in ("group", "constituency") if name in known}
     changes = differences((name, value, getattr(row, name)) for name, value in known.items())

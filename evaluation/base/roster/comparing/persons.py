@@ -4,10 +4,11 @@ import hashlib
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Generic
+from typing import Any
 
 from documents.spelling import Spellings, comparable
-from evaluation.base.roster.comparing.steps import Answers, P, R
+from evaluation.base.roster.comparing.steps import Answers
+from evaluation.base.roster.models import Deputy, StandingMember, VoterRep
 from evaluation.base.roster.parsing.identity import (
     Marks,
     likeness,
@@ -18,7 +19,7 @@ from evaluation.base.roster.parsing.identity import (
     two_people,
 )
 from evaluation.base.table_reader.findings import Finding, Severity
-from evaluation.base.table_reader.rows import SHEET, AnyRow, DeputyRow
+from evaluation.base.table_reader.rows import SHEET, AnyRow, AttendanceRow, DeputyRow, VoterRow
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +44,7 @@ class Question:
 
 
 @dataclass(slots=True, eq=False)
-class Entry(Generic[R, P]):
+class Entry[R: (DeputyRow, VoterRow, AttendanceRow), P: (Deputy, VoterRep, StandingMember)]:
     """One row. `first` is this person's first row. A row that `repeats` an earlier one is skipped."""
 
     row: R
@@ -53,7 +54,7 @@ class Entry(Generic[R, P]):
 
 
 @dataclass(slots=True)
-class Identified(Generic[R, P]):
+class Identified[R: (DeputyRow, VoterRow, AttendanceRow), P: (Deputy, VoterRep, StandingMember)]:
     """`one_person`: digests of row pairs confirmed as the same person, so the user is not asked again."""
 
     entries: list[Entry[R, P]]
@@ -62,7 +63,7 @@ class Identified(Generic[R, P]):
     findings: list[Finding] = field(default_factory=list)  # a warning for each row that was joined to another
 
 
-class Identifier(Generic[R, P]):
+class Identifier[R: (DeputyRow, VoterRow, AttendanceRow), P: (Deputy, VoterRep, StandingMember)]:
     """Matches rows to people, one name at a time.
 
     `decided` are the pairs that were called one person before.
@@ -189,10 +190,10 @@ def _is_contradicted(row: AnyRow, known: Marks, namesakes: Sequence[Marks]) -> b
     return (is_newcomer or has_other_job) and likeness(marks, known) != "same"
 
 
-def _take_into_first(repeat: Entry[R, P], namesakes: list[Entry[R, P]]) -> Finding:
+def _take_into_first(repeat: Entry[Any, Any], namesakes: list[Entry[Any, Any]]) -> Finding:
     """Give the person's first row the years of a repeated one, and return the warning that says so."""
     kept = [entry for entry in namesakes if entry.first == repeat.first and not entry.repeats]
-    first: Entry[R, P] = next((entry for entry in kept if not two_mandates(entry.row, repeat.row)), kept[0])
+    first = next((entry for entry in kept if not two_mandates(entry.row, repeat.row)), kept[0])
     if isinstance(first.row, DeputyRow) and isinstance(repeat.row, DeputyRow):
         first.row = replace(first.row, reported=tuple(sorted({*first.row.reported, *repeat.row.reported})))
     facts: dict[str, str | int] = {"name": repeat.row.name, "first": first.row.row % SHEET}

@@ -3,13 +3,9 @@
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Generic, TypeVar
 
 from evaluation.base.roster.models import Deputy, Mandate, StandingMember, VoterRep
 from evaluation.base.roster.parsing import AttendanceRow, DeputyRow, VoterRow
-
-R = TypeVar("R", DeputyRow, VoterRow, AttendanceRow)
-P = TypeVar("P", Deputy, VoterRep, StandingMember)
 
 # What a person answered in the preview. "votes:12" (a row) or "absent" → "yes" or "no"; "person:12" → the number of a
 # candidate, 0 for nobody; "level" → of all mandates; "cell:12:phone" → what should stand there; "term" →
@@ -32,7 +28,7 @@ class Change:
 
 
 @dataclass(slots=True)
-class Step(Generic[R, P]):
+class Step[R: (DeputyRow, VoterRow, AttendanceRow), P: (Deputy, VoterRep, StandingMember)]:
     """`person` is None for somebody new. The mandate and the years are a deputy's only."""
 
     row: R

@@ -22,7 +22,7 @@ class User(AbstractUser):
     first_name = None  # type: ignore[assignment]  # Django's way to drop an inherited column
     last_name = None  # type: ignore[assignment]
 
-    roles_now: "list[Membership]"  # set only on `request.user`, where it is loaded together with the account
+    roles_now: list[Membership]  # set only on `request.user`, where it is loaded together with the account
 
     REQUIRED_FIELDS = ["name"]
 

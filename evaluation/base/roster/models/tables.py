@@ -71,7 +71,7 @@ class TableImport(models.Model):
 
 
 class SavedRosters(models.Manager["RosterImport"]):
-    def get_queryset(self) -> models.QuerySet["RosterImport"]:
+    def get_queryset(self) -> models.QuerySet[RosterImport]:
         return super().get_queryset().filter(kind=RosterImport.KIND).exclude(undo={})
 
 

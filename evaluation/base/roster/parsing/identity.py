@@ -31,14 +31,14 @@ class Marks:
         details = (self.unit, self.trade, self.group, self.constituency, self.birth_month, self.phone)
         return "，".join(filter(None, details))
 
-    def regrouped(self, names: Mapping[str, str]) -> "Marks":
+    def regrouped(self, names: Mapping[str, str]) -> Marks:
         """Return the marks with the names under which a table lists whole groups."""
         if not names:
             return self
         seats = tuple((names.get(group, group), constituency) for group, constituency in self.seats)
         return replace(self, group=names.get(self.group, self.group), seats=seats)
 
-    def compared(self, other: "Marks") -> tuple[set[str], set[str]]:
+    def compared(self, other: Marks) -> tuple[set[str], set[str]]:
         """The marks that both have and that agree, and those that differ."""
         both = [(name, getattr(self, name), getattr(other, name)) for name in _COMPARED]
         agree = {name for name, one, two in both if one and one == two}
@@ -106,7 +106,7 @@ def same_seat(row: Marks, known: Marks) -> bool:
 
 def is_respelt(name: str, row: Marks, stored: str, known: Marks) -> bool:
     """Return whether the names differ in one character, and all else says that they are one person."""
-    is_near = len(name) == len(stored) and sum(map(ne, name, stored)) == 1
+    is_near = len(name) == len(stored) and sum(map(ne, name, stored, strict=True)) == 1
     return is_near and (same_seat(row, known) or likeness(row, known) == "same")
 
 

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable
-from typing import TypeVar
 
 from evaluation.base.table_reader import cells
 from evaluation.base.table_reader.births import is_plausible
@@ -11,7 +10,6 @@ from evaluation.base.table_reader.headers import Header
 from evaluation.base.table_reader.names import person_in, why_no_name
 from evaluation.base.table_reader.rows import PERSONAL_COLUMNS, Line
 
-V = TypeVar("V")
 LONGEST = {name: column.longest for name, column in PERSONAL_COLUMNS.items()} | {"trade": 40}  # letters; others 60
 # the closed lists, whose unknown values are asked about once
 CHOICES = {
@@ -56,11 +54,11 @@ class Reader:
             self.findings.error("too_long", self.line.row, self.header.word(field), longest=longest, field=field)
         return text
 
-    def closed(self, field: str, table: dict[str, V], default: V) -> V:
+    def closed[V](self, field: str, table: dict[str, V], default: V) -> V:
         """A value of a closed list; anything else is an error."""
         return self.parsed(field, lambda value: table.get(cells.squeezed(value)), default)
 
-    def parsed(self, field: str, parse: Callable[[object], V | None], default: V) -> V:
+    def parsed[V](self, field: str, parse: Callable[[object], V | None], default: V) -> V:
         if not self.text(field):
             return default
         value = parse(self.line.cells[field])
@@ -71,7 +69,7 @@ class Reader:
             return default
         return value
 
-    def typed(self, field: str, parse: Callable[[object], V | None], noted: V) -> V:
+    def typed[V](self, field: str, parse: Callable[[object], V | None], noted: V) -> V:
         """The value from a remark (`noted`), unless a column or the user overrides or clears it."""
         given = self.parsed(field, parse, noted)
         taken_back = field in self.line.cells and not self.text(field)

@@ -6,13 +6,11 @@ Whether namesakes are one person or two is asked later, when the table is compar
 from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping
 from dataclasses import asdict
-from typing import TypeVar
 
 from evaluation.base.roster.parsing.identity import likeness, marks_of, two_mandates
 from evaluation.base.table_reader.findings import Findings
 from evaluation.base.table_reader.rows import SHEET, AnyRow, in_order
 
-R = TypeVar("R", bound=AnyRow)
 # facts without a column of their own
 WORDS = {"votes": "出席/列席", "reported": "已述职年度", "ended_on": "终止时间", "end_reason": "终止原因"}
 WORDS |= {"group": "小组", "group_role": "小组职务", "level": "代表层级", "leave_reason": "请假", "leave_until": "请假"}
@@ -20,7 +18,7 @@ WORDS |= {"sex": "性别", "birth_month": "出生年月", "started_on": "当选�
 PLACE = ("row", "entitlement")
 
 
-def once(
+def once[R: AnyRow](
     rows: Iterable[R],
     words: Mapping[str, str],
     findings: Findings,
@@ -38,7 +36,7 @@ def once(
     return sorted((row for listed in by_name.values() for row in listed), key=lambda row: in_order(row.row))
 
 
-def _repeats(first: R, row: R, words: Mapping[str, str], findings: Findings) -> bool:
+def _repeats[R: AnyRow](first: R, row: R, words: Mapping[str, str], findings: Findings) -> bool:
     differing = _differing(first, row)
     if not differing:
         findings.warn("repeat_identical", row.row, words.get("name", ""), name=row.name, first=first.row % SHEET)
@@ -56,6 +54,6 @@ def _repeats(first: R, row: R, words: Mapping[str, str], findings: Findings) -> 
     return True
 
 
-def _differing(one: R, other: R) -> list[str]:
+def _differing[R: AnyRow](one: R, other: R) -> list[str]:
     left, right = asdict(one), asdict(other)
     return [name for name in left if name not in PLACE and left[name] != right[name]]

@@ -87,7 +87,7 @@ class Totals:
     doubtful: int
 
     @classmethod
-    def of(cls, votes: Collection[bool | None]) -> "Totals":
+    def of(cls, votes: Collection[bool | None]) -> Totals:
         voters = sum(vote is True for vote in votes)
         guests = sum(vote is False for vote in votes)
         return cls(votes=voters, guests=guests, doubtful=len(votes) - voters - guests)

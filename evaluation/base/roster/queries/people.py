@@ -39,7 +39,7 @@ def memberships_of(user: User | int) -> QuerySet[Membership]:
 
 
 @once_per_page
-def deputies_behind(user: User) -> "list[int] | QuerySet[Deputy, int]":
+def deputies_behind(user: User) -> list[int] | QuerySet[Deputy, int]:
     """The IDs of the deputies who are this person, for conflict-of-interest checks.
 
     Linked by any role that the account ever had. A second account of the same name is taken for the same person, too,
@@ -52,7 +52,7 @@ def deputies_behind(user: User) -> "list[int] | QuerySet[Deputy, int]":
     return _deputies(same=same)  # about others, and in an action, it is a part of the query that checks
 
 
-def deputies_behind_within_query(user: User) -> "QuerySet[Deputy, int]":
+def deputies_behind_within_query(user: User) -> QuerySet[Deputy, int]:
     """`deputies_behind` as a subquery, for a page that would otherwise not ask at all."""
     return _deputies(same=_same_person(user.pk, user.name, user.phone))
 
@@ -65,7 +65,7 @@ def _same_person(user_id: int, name: str, phone: str) -> Q:
     return Q(linked | same_name, congress__in=roles.values("congress"))
 
 
-def _deputies(*, same: Q) -> "QuerySet[Deputy, int]":
+def _deputies(*, same: Q) -> QuerySet[Deputy, int]:
     return Deputy.objects.filter(same).order_by().values_list("pk", flat=True)
 
 

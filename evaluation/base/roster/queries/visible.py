@@ -110,7 +110,7 @@ def users_visible_to(by: Membership) -> QuerySet[User]:
 # -- Who reads the results that came in a file: the office's list of earlier reports, or a lower office's return.
 
 
-def result_is_readable(reader: Membership) -> "ExpressionWrapper[Q]":
+def result_is_readable(reader: Membership) -> ExpressionWrapper[Q]:
     """Return whether a reader may see a result that came in a file, for `annotate` or `filter` on rows with a mandate.
 
     The office, the presidium and the group's leader may. A file does not say whether the deputy was told, so nobody

@@ -72,10 +72,10 @@ class Report:
     outcome: Outcome | None = None
     office: str = ""
     is_listed: bool = False
-    further: tuple["Report", ...] = ()
+    further: tuple[Report, ...] = ()
 
     @property
-    def rows(self) -> tuple["Report", ...]:
+    def rows(self) -> tuple[Report, ...]:
         """Return the report itself and the other rows about it."""
         return self, *self.further
 

@@ -56,7 +56,7 @@ def digests_in(row: Bundle | Supplement) -> dict[str, str]:
     try:
         with row.file.open("rb") as file, zipfile.ZipFile(cast("BinaryIO", file)) as sealed:
             return {each["path"]: each["sha256"] for each in json.loads(sealed.read(MANIFEST))["files"]}
-    except (FileNotFoundError, ValueError, zipfile.BadZipFile):
+    except FileNotFoundError, ValueError, zipfile.BadZipFile:
         return {}
 
 

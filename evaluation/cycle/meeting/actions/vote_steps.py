@@ -61,7 +61,7 @@ class PaperCount:
     moved: int = 0
     cast: int = 0
 
-    def moving(self, count: int, cast: int) -> "PaperCount":
+    def moving(self, count: int, cast: int) -> PaperCount:
         """The same once `count` more of them are cast with slips, of which `cast` are used then."""
         return replace(self, moved=self.moved + count, cast=cast)
 

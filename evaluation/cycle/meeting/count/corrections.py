@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 from datetime import date
 from itertools import pairwise
-from typing import Any, TypeVar
+from typing import Any
 
 from django.utils import timezone
 
@@ -30,7 +30,6 @@ from evaluation.cycle.meeting.recorded import OFFICES, graded, signers_of, tally
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
 from voting.states import Role
 
-WithResults = TypeVar("WithResults", bound=OfRound)
 Codes = Collection[str] | None  # of the assessments whose results a paper gives; None for all
 
 
@@ -147,7 +146,7 @@ def groups_left_out(meeting: Meeting) -> tuple[str, ...]:
     return tuple(part.group.name for part in group_counts(meeting) if part.is_left_out)
 
 
-def with_aftermath(
+def with_aftermath[WithResults: OfRound](
     paper: WithResults,
     meeting: Meeting,
     codes: Codes = None,
@@ -184,7 +183,7 @@ def with_aftermath(
     return replace(paper, **told)
 
 
-def with_meetings_aftermath(
+def with_meetings_aftermath[WithResults: OfRound](
     paper: WithResults, meeting: Meeting, *, with_votes: bool = True, in_its_course: Collection[Meeting] = ()
 ) -> WithResults:
     """For a paper that tells of the corrections to its meeting's own tally already."""

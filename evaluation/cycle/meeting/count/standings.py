@@ -78,13 +78,13 @@ class Standing:
         """The score out of 100, to one decimal."""
         return Decimal(self.per_mille) / 10
 
-    def unplaced(self) -> "Standing":
+    def unplaced(self) -> Standing:
         """Of one group among several: its figures decide nothing by themselves."""
         lines = [replace(line, grade="") for line in self.lines]
         bare = replace(self, lines=lines, grade="", rank=None, tied=False, chosen=False, last=False)
         return replace(bare, seats=0, last_places=0, by_majority=False, vetoed_by="")
 
-    def withheld(self) -> "Standing":
+    def withheld(self) -> Standing:
         """Only how many gave a mark, and how many did not."""
         lines = [replace(line, counts=[0] * len(line.counts), grade="") for line in (*self.lines, self.deciding)]
         means = [[name, NO_FIGURE] for name, _mean in self.means]
@@ -98,7 +98,7 @@ class Standing:
         }
 
     @classmethod
-    def of(cls, stored: Mapping[str, Any]) -> "Standing":
+    def of(cls, stored: Mapping[str, Any]) -> Standing:
         lines = {"lines": [CountedLine(**line) for line in stored["lines"]]}
         return cls(**{**stored, **lines, "deciding": CountedLine(**stored["deciding"])})
 

@@ -21,7 +21,7 @@ class SpeechForm(forms.Form):
     )
 
     @classmethod
-    def of(cls, speech: Speech, data: Any = None) -> "SpeechForm":
+    def of(cls, speech: Speech, data: Any = None) -> SpeechForm:
         return cls(data, initial=vars(speech), auto_id=f"speech-{speech.pk}-%s")
 
 

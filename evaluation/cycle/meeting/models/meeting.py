@@ -51,14 +51,14 @@ class Details:
 DETAIL_NAMES = tuple(field.name for field in fields(Details))
 
 
-def details_of(source: "Meeting | Details") -> dict[str, Any]:
+def details_of(source: Meeting | Details) -> dict[str, Any]:
     return {name: getattr(source, name) for name in DETAIL_NAMES}
 
 
 class RealMeetings(models.Manager["Meeting"]):
     """The default manager. It leaves out practice copies, so that lists, papers and processes never see them."""
 
-    def get_queryset(self) -> models.QuerySet["Meeting"]:
+    def get_queryset(self) -> models.QuerySet[Meeting]:
         return super().get_queryset().filter(practice_of=None)
 
 
@@ -98,7 +98,7 @@ class Meeting(models.Model):
     run_off_seats = models.PositiveSmallIntegerField(default=0, db_default=0)
 
     objects = RealMeetings()
-    with_practice: models.Manager["Meeting"] = models.Manager()
+    with_practice: models.Manager[Meeting] = models.Manager()
 
     class Meta:
         ordering = ["starts_at", "pk"]
@@ -147,7 +147,7 @@ class Meeting(models.Model):
 class StillOnAgenda(models.Manager["AgendaItem"]):
     """The default manager. It leaves out deputies who left the plan or lost their seat before the vote."""
 
-    def get_queryset(self) -> models.QuerySet["AgendaItem"]:
+    def get_queryset(self) -> models.QuerySet[AgendaItem]:
         return super().get_queryset().filter(left_at=None)
 
 
@@ -167,7 +167,7 @@ class AgendaItem(models.Model):
     left_at = models.DateTimeField(null=True, blank=True)
 
     objects = StillOnAgenda()
-    with_left: models.Manager["AgendaItem"] = models.Manager()
+    with_left: models.Manager[AgendaItem] = models.Manager()
 
     class Meta:
         ordering = ["order", "pk"]
@@ -213,7 +213,7 @@ def stayed_away() -> Q:
 class AttendeeManager(models.Manager["Attendee"]):
     """The default manager. It annotates each attendee with `reports`: whether the person is on the agenda."""
 
-    def get_queryset(self) -> models.QuerySet["Attendee"]:
+    def get_queryset(self) -> models.QuerySet[Attendee]:
         return super().get_queryset().annotate(reports=on_agenda())  # type: ignore[no-redef]  # declared there
 
 

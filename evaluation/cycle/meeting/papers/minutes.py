@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from documents.facts import Invitation, LeaveRequest, MeetingRecord, MeetingSummary, ReplySlip, SpokenRow
 from documents.facts.grid import NO_GRID, Grid, GridRow
@@ -47,8 +47,6 @@ from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.parties import voters_of
 from evaluation.cycle.plan.wording import how_decided
-
-Minutes = TypeVar("Minutes", MeetingRecord, MeetingSummary)
 
 
 def _invitation(meeting: Meeting) -> dict[str, Any]:
@@ -184,7 +182,7 @@ def _spoken(parts: Sequence[Remark], meeting: Meeting, respell: Callable[[str], 
     )
 
 
-def _with_later_votes(minutes: Minutes, meeting: Meeting) -> Minutes:
+def _with_later_votes[Minutes: (MeetingRecord, MeetingSummary)](minutes: Minutes, meeting: Meeting) -> Minutes:
     """Tell the run-offs that were held within the meeting after its result, and all else after its close."""
     with_votes = bool(minutes.outcomes)
     held = run_offs_held(meeting, with_votes=with_votes)

@@ -22,7 +22,7 @@ class Clock:
     now: int
 
     @classmethod
-    def of(cls, agenda_item: AgendaItem, minutes: int, now: datetime | None = None) -> "Clock":
+    def of(cls, agenda_item: AgendaItem, minutes: int, now: datetime | None = None) -> Clock:
         since = agenda_item.running_since if agenda_item.clock == ClockState.RUNNING else None
         moment = _ms(now or timezone.now())
         return cls(agenda_item.clock, agenda_item.used_seconds, minutes * 60, _ms(since) if since else None, moment)

@@ -1,7 +1,5 @@
 """What each user may do in the vote of a meeting, and who is rated in it: `voting` knows no user accounts."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from django.urls import reverse

@@ -35,7 +35,7 @@ class Topic:
     is_place: bool = False
     is_praise: bool = False
 
-    def without_problem(self) -> "Topic | None":
+    def without_problem(self) -> Topic | None:
         """The topic for an opinion that is said to be no problem. A title that is itself a reproach has none."""
         if self.is_praise:
             return self

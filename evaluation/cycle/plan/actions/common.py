@@ -1,7 +1,7 @@
 """Checks and steps that the actions of several stages share."""
 
 from collections.abc import Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 from django.utils import timezone
 
@@ -71,10 +71,7 @@ def replace_schedule(plan: Plan, schedule: Schedule) -> None:
 # The assessment is locked by the action that calls.
 
 
-C = TypeVar("C", bound=Closing)
-
-
-def close(kind: type[C], assessment: Assessment, by: Membership) -> C | None:
+def close[C: Closing](kind: type[C], assessment: Assessment, by: Membership) -> C | None:
     """Close it; None when it is closed already, so that a second press changes nothing."""
     if current_closing(kind, assessment):
         return None
@@ -82,7 +79,7 @@ def close(kind: type[C], assessment: Assessment, by: Membership) -> C | None:
     return rows.create(assessment=assessment, turn=rows.count() + 1, closed_at=happened_at(by), closed_by=by)
 
 
-def reopen(kind: type[C], assessment: Assessment, reason: str, by: Membership) -> C | None:
+def reopen[C: Closing](kind: type[C], assessment: Assessment, reason: str, by: Membership) -> C | None:
     """Open it again, with a reason; None when it is open. Raises ReasonMissing."""
     why = reason_given(reason)
     row = current_closing(kind, assessment)

@@ -33,7 +33,7 @@ class Votes:
     def ballots(self) -> int:
         return sum(self.grades.values()) + self.blank + self.invalid
 
-    def moved(self, count: int, givers: Sequence[str | None], taker: str) -> "Votes":
+    def moved(self, count: int, givers: Sequence[str | None], taker: str) -> Votes:
         """`count` votes taken from the givers, in their order, for the taker. None: rows without a mark."""
         grades, blank = dict(self.grades), self.blank
         for giver in givers:

@@ -37,7 +37,7 @@ def share_of(text: str) -> str:
     plain = _in_figures(text.strip().replace("％", "%").replace("／", "/"))
     try:
         share = Fraction(plain[:-1]) / 100 if plain.endswith("%") else Fraction(plain)
-    except (ValueError, ZeroDivisionError):
+    except ValueError, ZeroDivisionError:
         share = Fraction(-1)
     if not 0 <= share <= 1:
         raise ValidationError(_("“%(text)s” is not a valid share. Enter it like 1/2, 2/3 or 80%%.") % {"text": text})

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from math import inf
 from operator import attrgetter
-from typing import Generic, NamedTuple, TypeVar, cast
+from typing import NamedTuple, cast
 
 from documents.bundle import Folder
 from documents.facts import KINDS, Paper
@@ -17,9 +17,6 @@ from documents.vocabulary import DEPUTY, NAME_OF_PAPER, reword
 from evaluation.cycle.plan import hooks
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.steps import steps_of
-
-Row = TypeVar("Row")
-Yielded = TypeVar("Yielded")
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +68,7 @@ class Offer(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class PaperSource(Generic[Row, Yielded]):
+class PaperSource[Row, Yielded]:
     """A function that yields the papers about one row, with its place in the list and the stage that it needs."""
 
     papers: Callable[[Row], Iterable[Yielded]]
@@ -79,7 +76,7 @@ class PaperSource(Generic[Row, Yielded]):
     stage: str
 
 
-class Sources(Generic[Row, Yielded]):
+class Sources[Row, Yielded]:
     """The registered sources of the papers about one kind of row."""
 
     def __init__(self, registry: Registry[PaperSource[Row, Yielded]]) -> None:

@@ -119,6 +119,6 @@ def _spec(stated: _Rules) -> dict[str, Any] | None:
     try:
         spec = BallotSpec.of(fields)
         spec.check(len(stated.get("scale", ())))
-    except (BallotRuleError, KeyError, TypeError, ValueError):
+    except BallotRuleError, KeyError, TypeError, ValueError:
         return None
     return spec.as_json()

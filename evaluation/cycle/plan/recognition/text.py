@@ -81,7 +81,7 @@ class SchemeText:
         offered = (each for line in self.lines for each in line.sentences if each.line not in self.passed_over)
         return tuple(each for each in offered if each not in self.withheld)
 
-    def excerpt(self, beside: Iterable[Sentence], sentence: Sentence) -> "SchemeText":
+    def excerpt(self, beside: Iterable[Sentence], sentence: Sentence) -> SchemeText:
         """Return a text that offers only these sentences. `sentence` takes the place of the one that begins there."""
         line = self.lines[sentence.line]
         line = replace(

@@ -1,7 +1,5 @@
 """A sheet and its rows. docs/develop/components.md shows how a stage uses them."""
 
-from __future__ import annotations
-
 import re
 from contextlib import contextmanager
 from copy import deepcopy

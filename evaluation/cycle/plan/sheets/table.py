@@ -1,7 +1,5 @@
 """A sheet as HTML. Text boxes and ticks are written here, since a template for each takes seconds for 400 rows."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from html import escape
 from typing import TYPE_CHECKING, Any

@@ -128,7 +128,7 @@ class Simulation:
 class GradingPage:
     """The grading page, showing either the saved rule or the user's input."""
 
-    def __init__(self, plan: Plan, typed: Any, *, tries: bool, reason: "Field | None" = None) -> None:
+    def __init__(self, plan: Plan, typed: Any, *, tries: bool, reason: Field | None = None) -> None:
         """`reason`: the field that an amendment has besides."""
         self.form = RulesForm(
             typed, parameters=plan.parameters, keys=KEYS, tries=tries, initial={"lock_version": plan.lock_version}

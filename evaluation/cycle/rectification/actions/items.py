@@ -113,7 +113,7 @@ def suggest_item(*, item: Item, title: str, proposal: str, by: Membership) -> Lo
 
 
 @action(REPORT)
-def report_progress(*, item: Item, text: str, by: Membership, evidence: "Files" = None) -> Logged[Item]:
+def report_progress(*, item: Item, text: str, by: Membership, evidence: Files = None) -> Logged[Item]:
     """Record progress, with optional evidence files. Raises BadEvidence for a wrong type or size."""
     words = _words(text)
     check_day(by, item.assessment)
@@ -121,7 +121,7 @@ def report_progress(*, item: Item, text: str, by: Membership, evidence: "Files" 
     return Logged(item, words)
 
 
-def _keep(item: Item, files: "Files") -> None:
+def _keep(item: Item, files: Files) -> None:
     for evidence in files if isinstance(files, Sequence) else () if files is None else [files]:
         if not is_acceptable(evidence):
             raise BadEvidence
@@ -135,7 +135,7 @@ def _keep(item: Item, files: "Files") -> None:
 
 
 @action(HAND_IN)
-def hand_in_item(*, item: Item, text: str, by: Membership, evidence: "Files" = None) -> Logged[Item]:
+def hand_in_item(*, item: Item, text: str, by: Membership, evidence: Files = None) -> Logged[Item]:
     """Submit an item for sign-off (整改情况报告), describing the action taken and its outcome."""
     words = _words(text)
     check_after(by, item, RETURN, gettext("That is the day on which the item was returned."))
@@ -144,7 +144,7 @@ def hand_in_item(*, item: Item, text: str, by: Membership, evidence: "Files" = N
 
 
 @action(FINISH)
-def finish_item(*, item: Item, by: Membership, text: str = "", evidence: "Files" = None) -> Logged[Item]:
+def finish_item(*, item: Item, by: Membership, text: str = "", evidence: Files = None) -> Logged[Item]:
     """Say that the measure is carried out, in a plan without sign-off. Raises SignOffNeeded, VoterUnanswered."""
     if by.role not in SUBJECT_ROLES and item.disputes.filter(state=DisputeState.WAITING).exists():
         raise VoterUnanswered  # a refusal would tell the deputy of the dispute; it stays before the office

@@ -118,7 +118,7 @@ def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[
 
 class _Row(SheetRow):
     item: Problem | None
-    sheet: "MeasuresSheet"
+    sheet: MeasuresSheet
     identified_by = ("problem",)
     headings: ClassVar = {column.field: column for column in (PROBLEM, MEASURE, DEADLINE, RESPONSIBLE)}
     about = SubjectCell()

@@ -83,7 +83,7 @@ class _AsShown(forms.HiddenInput):
 
 class _Row(SheetRow):
     item: Any  # an Item of `_open_items`
-    sheet: "ProgressSheet"
+    sheet: ProgressSheet
     identified_by = ("problem",)
     headings: ClassVar = {"problem": PROBLEM, "text": PROGRESS, "done": STATUS, "verdict": STATUS}
     about = KnownCell(label=_("Deputy"))

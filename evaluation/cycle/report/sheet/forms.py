@@ -58,7 +58,7 @@ class _ReportRow(SheetRow):
     decision = ChoiceCell(label=_("Outcome of review"), choices=_DECISIONS.items(), required=False)
     remarks = TextCell(label=_("Comments for the deputy"), required=False)
 
-    sheet: "ReportSheet"
+    sheet: ReportSheet
     item: DutyReport
 
     @cached_property

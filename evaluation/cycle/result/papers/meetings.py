@@ -5,14 +5,15 @@ from dataclasses import replace
 from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
+from documents.facts.base import OfRound
 from documents.statements.count import day_words
-from evaluation.cycle.meeting.count.corrections import WithResults, with_aftermath
+from evaluation.cycle.meeting.count.corrections import with_aftermath
 from evaluation.cycle.meeting.models import AgendaItem, Meeting
 from evaluation.cycle.plan.papers.facts import at_meeting
 from evaluation.cycle.result.models import Result
 
 
-def with_occasion(
+def with_occasion[WithResults: OfRound](
     paper: WithResults, results: QuerySet[Result], *, is_named: bool = True, with_votes: bool = True
 ) -> WithResults:
     """A lone meeting is called by its name, and the corrections and run-offs behind `results` are told.

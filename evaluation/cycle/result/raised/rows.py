@@ -76,7 +76,7 @@ class OpinionSheetRow(SheetRow):
     """
 
     item: Raised | None
-    sheet: "OpinionSheet"
+    sheet: OpinionSheet
     added: list[Opinion]  # what the sheet has stored of `heard`
     identified_by = ("text",)
     may_repeat = True

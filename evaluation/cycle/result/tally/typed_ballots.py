@@ -98,7 +98,7 @@ def _differences(first: Sequence[str], second: Sequence[str], keys: Sequence[Mar
     wording = _("%(name)s (“%(first)s” the first time, “%(second)s” the second)")
     differences: list[str] = []
     for ballot in second[:MOST_NAMED]:
-        nearest = min(first, key=lambda other: sum(map(operator.ne, other, ballot)))
+        nearest = min(first, key=lambda other: sum(map(operator.ne, other, ballot, strict=False)))
         differences += [
             wording % {"name": name, "first": labels.get(before, before), "second": labels.get(after, after)}
             for name, before, after in zip(names, nearest, ballot, strict=True)

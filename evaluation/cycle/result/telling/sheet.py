@@ -100,7 +100,7 @@ class _UnratedRow(SheetRow):
 
 class _Row(SheetRow):
     item: _Awaited
-    sheet: "TellingSheet"
+    sheet: TellingSheet
     about = KnownCell(label=_("Deputy"))
     text = TextCell(label=_("Written evaluation"), required=False)
     day = DayCell(label=_("Feedback given on"), required=False)

@@ -233,7 +233,7 @@ class Account:
             name = row.name
         return replace(row, name=name, constituency=person.constituency or row.constituency)
 
-    def afresh(self) -> "Account":
+    def afresh(self) -> Account:
         """Return the account as if nothing had left yet."""
         return replace(self, sent=())
 

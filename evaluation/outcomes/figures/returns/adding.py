@@ -94,7 +94,7 @@ def _level(earlier: LevelFigures, later: LevelFigures, twice: int) -> LevelFigur
     reported = _sum(earlier.reported, later.reported)
     reported = reported and reported - twice
     in_term = max(earlier.reported_in_term or 0, later.reported_in_term or 0)
-    ways = (None, None) if twice else map(_sum, _ways(earlier), _ways(later))
+    ways = (None, None) if twice else map(_sum, _ways(earlier), _ways(later), strict=True)
     deputies = earlier.deputies if later.deputies is None else later.deputies
     orally, in_writing = ways
     is_known = in_term > 0 and in_term >= (reported or 0)

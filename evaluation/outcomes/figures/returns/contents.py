@@ -100,7 +100,7 @@ class Contents:
     problems_raised: int | None = None
     problems_solved: int | None = None
     missing: tuple[str, ...] = ()  # of a sum: the lower offices whose returns it lacks
-    parts: tuple["Contents", ...] = field(default=(), compare=False)  # single meetings that were added up to it
+    parts: tuple[Contents, ...] = field(default=(), compare=False)  # single meetings that were added up to it
     filled_on: date | None = field(default=None, compare=False)  # tells such meetings apart; stored only in a part
     is_undivided: bool = field(default=False, compare=False)  # its total came without a level; taken in as the town's
 

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import date
-from typing import TypeVar
 
 from documents.form_sheets import Part, RuledTable, form_as_xlsx
 from documents.tables import Value
@@ -18,7 +17,6 @@ from evaluation.outcomes.figures.returns.contents import (
     UnnamedTotal,
 )
 
-_Row = TypeVar("_Row", NamedResult, UnnamedTotal)
 _BLANK_ROWS = 14  # for names: the blank then fits one page
 
 
@@ -105,7 +103,9 @@ def workbook_name(year: int, office: str = "") -> str:
     return f"{office}{year}年度{columns.TITLE}"
 
 
-def _by_scale(caption: str, rows: Sequence[_Row], scales: Sequence[Scale]) -> Iterator[tuple[str, Scale, list[_Row]]]:
+def _by_scale[Stated: (NamedResult, UnnamedTotal), Row: (NamedResult, UnnamedTotal)](
+    caption: str, rows: Sequence[Stated], scales: Sequence[Scale]
+) -> Iterator[tuple[str, Scale, list[Stated]]]:
     """A table for each scale in use. Rows without votes stand in the first."""
     used = [scale for scale in scales if any(row.scale == scale for row in rows)] or [scales[0]]
     for scale in used:

@@ -97,6 +97,6 @@ class MoveRow:
     moves: bool
 
     @classmethod
-    def of(cls, move: Move) -> "MoveRow":
+    def of(cls, move: Move) -> MoveRow:
         before = total_of(move.before) if move.before else ""
         return cls(move.name, before, total_of(move.after), limits_of(move.after), move.moves)

@@ -60,7 +60,7 @@ def add_record(
     day: date,
     title: str,
     quantity: int = 1,
-    photos: "Sequence[File[bytes]]" = (),
+    photos: Sequence[File[bytes]] = (),
     item: str = "",
     own_points: Decimal | None = None,
 ) -> Logged[Record]:
@@ -192,6 +192,6 @@ def _decided(
     return Logged(record)
 
 
-def _save_photos(record: Record, photos: "Sequence[File[bytes]]") -> None:
+def _save_photos(record: Record, photos: Sequence[File[bytes]]) -> None:
     for small, taken_on in shrunk(photos):
         Photo(record=record, taken_on=taken_on).image.save(f"{record.code}.jpg", small)

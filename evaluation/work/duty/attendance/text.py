@@ -20,7 +20,7 @@ class Mark:
     excused: bool | None = None
     spoke: bool = False
 
-    def also(self, other: "Mark") -> "Mark":
+    def also(self, other: Mark) -> Mark:
         """Combine two marks, such as 迟到 and 发言."""
         excused = self.excused if other.excused is None else other.excused
         return Mark(other.presence or self.presence, excused, self.spoke or other.spoke)

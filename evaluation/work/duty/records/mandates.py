@@ -38,7 +38,7 @@ class MandatesByName:
                 self.names[name].append(mandate)
 
     @classmethod
-    def of(cls, congress_id: int, **lookups: object) -> "MandatesByName":
+    def of(cls, congress_id: int, **lookups: object) -> MandatesByName:
         mandates = Mandate.objects.filter(deputy__congress=congress_id, **lookups)
         return cls(mandates.select_related("deputy", "term").order_by("pk"))
 

@@ -71,7 +71,7 @@ def hear(
     text: str,
     phone: str = "",
     to: Mandate | None = None,
-    photos: "Sequence[File[bytes]]" = (),
+    photos: Sequence[File[bytes]] = (),
     channel: str = Channel.DESK,
     sent_once: str = "",
     sender: str = "",

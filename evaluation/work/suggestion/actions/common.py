@@ -98,7 +98,7 @@ def office(suggestion: Suggestion) -> list[int]:
     return _users(Membership.objects.filter(role=Role.ORGANISER, congress=suggestion.congress_id))
 
 
-def _users(found: "Iterable[Membership]") -> list[int]:
+def _users(found: Iterable[Membership]) -> list[int]:
     return [one.user_id for one in found if one.ended_at is None]
 
 

@@ -39,7 +39,7 @@ def keep_promise(
     suggestion: Suggestion,
     by: Membership,
     text: str,
-    photos: "Sequence[File[bytes]]" = (),
+    photos: Sequence[File[bytes]] = (),
     done_on: date | None = None,
 ) -> Logged[Suggestion]:
     """Mark the promise as kept and ask the signers whether the issue is resolved. Raises NoPhotograph.

@@ -63,7 +63,7 @@ class Text(TypedDict):
     kind: NotRequired[str]
     delegation: NotRequired[DeputyGroup | None]
     from_voters: NotRequired[bool]
-    photos: NotRequired["Sequence[File[bytes]]"]
+    photos: NotRequired[Sequence[File[bytes]]]
 
 
 @action(WRITE)

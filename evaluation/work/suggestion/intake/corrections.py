@@ -11,7 +11,7 @@ from copy import copy
 from dataclasses import dataclass, field
 from datetime import date
 from difflib import SequenceMatcher
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
@@ -48,7 +48,6 @@ from evaluation.work.suggestion.transitions import (
 )
 from evaluation.work.suggestion.wording import STEPS
 
-Named = TypeVar("Named", bound=Mandate | str)
 ALIKE = 0.6  # of two titles, for one to be a correction of the other
 _MARKS = {NAME_KEY.name, CONFINE.name}  # steps that rest on nothing that a list says
 _RATING_COLUMNS = {"process", "result", "reason", "rated_on"}
@@ -258,7 +257,7 @@ def _said(known: KnownRow, stored: StoredSuggestion, checking: ListCheck) -> Par
     )
 
 
-def _with_others(said: Sequence[Named], stored: Sequence[Named]) -> tuple[Named, ...]:
+def _with_others[Named: Mandate | str](said: Sequence[Named], stored: Sequence[Named]) -> tuple[Named, ...]:
     """Return those whom a row names. If that is only the lead, the others stay as they are stored."""
     return tuple(dict.fromkeys([*said, *stored[1:]] if len(said) == 1 else said))
 

@@ -1,7 +1,6 @@
 """The composition that 通城县 published of its 1,147 deputies comes out of a roster that adds up to it."""
 
 from itertools import chain, repeat
-from typing import TypeVar
 
 from evaluation.base.roster.models import Deputy, Mandate
 from evaluation.base.roster.presenters.composition import parts_of
@@ -9,10 +8,8 @@ from evaluation.base.roster.queries.composition import composition_of
 from evaluation.base.roster.states import Level, Sex
 from tests.people import People
 
-T = TypeVar("T")
 
-
-def each(*counts: tuple[T, int]) -> list[T]:
+def each[T](*counts: tuple[T, int]) -> list[T]:
     """Every value as often as it is counted."""
     return list(chain.from_iterable(repeat(value, count) for value, count in counts))
 

@@ -1,7 +1,5 @@
 """A made-up meeting and the hands that lead it through its steps."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any

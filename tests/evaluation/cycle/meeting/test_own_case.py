@@ -3,6 +3,7 @@
 import importlib
 import inspect
 import pkgutil
+from annotationlib import Format
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -53,7 +54,11 @@ def of_the_vote() -> Iterator[tuple[str, Callable[..., object]]]:
 
 
 def _needed(action: Callable[..., object]) -> list[str]:
-    return [p.name for p in inspect.signature(action).parameters.values() if p.default is p.empty]
+    return [
+        p.name
+        for p in inspect.signature(action, annotation_format=Format.STRING).parameters.values()
+        if p.default is p.empty
+    ]
 
 
 def given(action: Callable[..., object], **known: Any) -> dict[str, Any]:

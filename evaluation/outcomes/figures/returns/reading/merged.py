@@ -20,8 +20,8 @@ _WITHOUT_LEVEL = {column.field for column in (*columns.OFFICE_FIGURES, *columns.
 
 
 def counted_once(
-    rows: Sequence["Row"], roles: Mapping[int, str], header: Header, sheet: Sheet, findings: Findings
-) -> list["Row"]:
+    rows: Sequence[Row], roles: Mapping[int, str], header: Header, sheet: Sheet, findings: Findings
+) -> list[Row]:
     """Return the rows, and a row without a level for what several levels share. `roles`: place → a figure's field."""
     values = {row.row: dict(row.values) for row in rows}
     by_line = {row.row % SHEET: row for row in rows}

@@ -31,7 +31,7 @@ class Desk:
     def page(self) -> str:
         return self.client.get(self.address).content.decode()
 
-    def answers(self, **posted: str) -> "Desk":
+    def answers(self, **posted: str) -> Desk:
         self.client.post(self.address, {key.replace("_", ":", 2): text for key, text in posted.items()})
         return self
 

@@ -7,9 +7,10 @@
 #   make gate, make slice SLICE=3                            what .ci/run adds to make test
 #   make simulate OFFICES=200 [SHRINK=120]                   drawn offices live through two years; STORY=… repeats one
 #   make setup [WHEELS=folder]                               environment and assets only (offline: from wheels)
+#   make python INTO=folder                                  fetches the pinned Python; setup does so where it is missing
 #   make packages [ONLY=amd64]                               the installer and zip for Windows and two .deb, in dist/
 #   make try-packages, make windows                          installs and uses them all, or only that for Windows
-#   make folder PYTHON=python-3.11.9-embed-amd64.zip         a portable folder with a Python of your own
+#   make folder PYTHON=python-3.15.1-embed-amd64.zip         a portable folder with a Python of your own
 #   make bench, make screenshots                             figures, pictures
 SHELL := /bin/bash
 PY := .venv/bin/python
@@ -27,12 +28,30 @@ PIP_EXACTLY := --disable-pip-version-check --require-hashes --no-deps
 PARTS ?= runtime servers develop
 REQUIREMENTS := $(PARTS:%=requirements/%.txt)
 
-.PHONY: webkit setup assets run wheelhouse packages try-packages folder windows test tools lint types contracts migrations test-quick gate slice part test-sqlite test-sweeps test-covered test-services e2e quick simulate faults server bench screenshots
+.PHONY: webkit python setup assets run wheelhouse packages try-packages folder windows test tools lint types contracts migrations test-quick gate slice part test-sqlite test-sweeps test-covered test-services e2e quick simulate faults server bench screenshots
 
 setup: .venv/.ready assets
-.venv/.ready: $(REQUIREMENTS)
-	@test -d .venv || python3 -m venv .venv || { rm -rf .venv; \
-	  echo "Python cannot make an environment. On Debian 12: apt install make python3-venv"; exit 1; }
+# 3.14 as long as slipcover has no build for 3.15. An environment of another version is made anew.
+PYTHON_VERSION := $(shell cat .python-version)
+ENVIRONMENT := .venv/.python-$(PYTHON_VERSION)
+$(ENVIRONMENT):
+	@rm -rf .venv
+	@python$(PYTHON_VERSION) -m venv .venv >/dev/null 2>&1 || { rm -rf .venv; \
+	  $(MAKE) --no-print-directory python INTO=.venv/python && .venv/python/bin/python3 -m venv .venv; }
+	@touch $@
+
+# $(call FETCH_PYTHON,arguments): runs config/installers/pythons.py in a passing environment of the computer's own Python
+define FETCH_PYTHON
+helper=$$(mktemp -d); trap "rm -rf $$helper" EXIT; \
+python3 -m venv $$helper || { echo "Python cannot make an environment. On Debian 12: apt install make python3-venv"; exit 1; }; \
+$$helper/bin/pip install -q $(PIP_EXACTLY) $(PIP_SOURCE) -r requirements/pythons.txt && \
+$$helper/bin/python -I config/installers/pythons.py $(1)
+endef
+python:
+	@echo "Fetching Python $(PYTHON_VERSION) into $(or $(INTO),$(error Name a new folder: make python INTO=folder))."
+	@$(call FETCH_PYTHON,$(or $(WHEELS),$$helper) --into $(INTO))
+
+.venv/.ready: $(ENVIRONMENT) $(REQUIREMENTS)
 	@echo "Installing the libraries into .venv. This takes a minute or two."
 	@.venv/bin/pip install -q $(PIP_EXACTLY) $(PIP_SOURCE) $(REQUIREMENTS:%=-r %)
 	@.venv/bin/pip check -q --disable-pip-version-check
@@ -43,12 +62,12 @@ assets: .venv/.ready
 run: setup
 	@$(PY) manage.py serve
 
-wheelhouse:  # on a machine with internet: a folder to carry to one without
-	@test -d .venv || python3 -m venv .venv
-	.venv/bin/pip download -q $(PIP_EXACTLY) -d wheelhouse $(patsubst %,-r %,$(sort $(REQUIREMENTS) requirements/servers.txt))
+wheelhouse: $(ENVIRONMENT)  # on a machine with internet: a folder to carry to one without
+	@$(call FETCH_PYTHON,wheelhouse)
+	.venv/bin/pip download -q $(PIP_EXACTLY) -d wheelhouse $(patsubst %,-r %,$(sort $(REQUIREMENTS) requirements/servers.txt requirements/pythons.txt))
 	@echo "Carry the folder wheelhouse/ beside the source; there: make run WHEELS=wheelhouse"
 
-packages: setup  # wants micromamba and nsis; build/ keeps what the next build can use again
+packages: setup  # wants nsis; build/ keeps what the next build can use again
 	@$(PY) -m config.installers $(if $(WHEELS),--wheels $(WHEELS)) $(if $(ONLY),--only $(ONLY))
 
 # PYTHON: python.org's embeddable package for Windows, or an archive of a Python for Linux that runs from any folder

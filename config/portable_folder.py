@@ -1,7 +1,7 @@
 """Builds a folder to carry to an office's computer. Nothing is installed there: a double-click on 开始使用 begins.
 
-    python -m config.portable_folder python-3.11.9-embed-amd64.zip dist/windows
-    python -m config.portable_folder cpython-3.11-x86_64-unknown-linux-gnu-install_only.tar.gz dist/linux
+    python -m config.portable_folder python-3.15.1-embed-amd64.zip dist/windows
+    python -m config.portable_folder cpython-3.15-x86_64-unknown-linux-gnu-install_only.tar.gz dist/linux
 
 For Windows the archive is python.org's “embeddable package”, for Linux a Python that runs from any folder (with
 `python/bin/python3` in it). `--wheels FOLDER` takes the packages from a folder instead of the internet.
@@ -33,8 +33,8 @@ PRODUCT: Final = (
     "LICENSE",
     "README.md",
 )
-VERSIONS: Final = ("3.11", "3.12", "3.13", "3.14")
-WINDOWS_PATHS: Final = "python311.zip\n.\n..\\app\nimport site\n"
+VERSIONS: Final = ("3.14", "3.15")
+WINDOWS_PATHS: Final = "{name}.zip\n.\n..\\app\nimport site\n"
 """Where Python looks for modules there; the last line makes it read `Lib/site-packages`, too."""
 OTHER_PROCESSOR: Final = (
     "No folder can be built with {name}: its name must contain {known}. For other processors, such as LoongArch, the "
@@ -94,7 +94,7 @@ def _for_windows(python: Path, target: Path, wheels: Path | None, version: str) 
     with zipfile.ZipFile(python) as archive:
         archive.extractall(target / "python")  # noqa: S202 - a zip file, whose paths Python keeps inside
     name = f"python{version.replace('.', '')}"
-    (target / "python" / f"{name}._pth").write_text(WINDOWS_PATHS.replace("python311", name), encoding="ascii")
+    (target / "python" / f"{name}._pth").write_text(WINDOWS_PATHS.format(name=name), encoding="ascii")
     install(target / "python" / "Lib" / "site-packages", wheels, ["win_amd64"], ["runtime", "windows"], version=version)
     add_batch_files(target)
 

@@ -20,7 +20,6 @@ from config.places import NAME, ROOT
 from config.version import VERSION
 
 TOOLS: Final = {
-    "micromamba": "it fetches the Pythons; put the one file of that program, from the mamba project, on the PATH",
     "makensis": "apt install nsis",
     "dpkg-deb": "apt install dpkg",
 }

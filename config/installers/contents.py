@@ -1,22 +1,17 @@
 """The folder that a package installs: Python with its libraries in python/, the product in app/."""
 
 import hashlib
-import platform as this_computer
 import shutil
 import subprocess
 from importlib.metadata import distributions
 from pathlib import Path
-from typing import Final
 
 from config import portable_folder
 from config.installers import pythons, trimming
-from config.installers.pythons import WINDOWS, CannotBuild
+from config.installers.pythons import LINUX, WINDOWS, CannotBuild, own_platform
 from config.management.commands.check_packages import UNKNOWN, license_of
 from config.places import PACKAGED, ROOT
 from config.portable_folder import START
-
-LINUX: Final = {"x86_64": "linux-64", "aarch64": "linux-aarch64"}
-"""The platform of each processor."""
 
 
 def fill(platform: str, target: Path, work: Path, wheels: Path | None = None) -> None:
@@ -26,7 +21,7 @@ def fill(platform: str, target: Path, work: Path, wheels: Path | None = None) ->
     portable_folder.add_product(target)
     shutil.rmtree(target / "app" / "docs" / "pictures")
     (target / "app" / PACKAGED).touch()
-    _compile(target / "app", _python(_own_platform(), work, wheels))
+    _compile(target / "app", _python(own_platform(), work, wheels))
     (target / "LICENSES.txt").write_text(licences({platform: target}), encoding="utf-8")
 
 
@@ -46,16 +41,10 @@ def licences(folders: dict[str, Path]) -> str:
     return "\n".join([(START / "LICENSES.txt").read_text(encoding="utf-8"), *sorted(rows, key=str.lower), ""])
 
 
-def _own_platform() -> str:
-    if this_computer.system() != "Linux" or this_computer.machine() not in LINUX:
-        raise CannotBuild("The packages are built on Linux, with an x86_64 or aarch64 processor.")
-    return LINUX[this_computer.machine()]
-
-
 def _python(platform: str, work: Path, wheels: Path | None) -> Path:
     """Return the Python with its libraries. It is made again when one of the files that decide it has changed."""
     lists = ["runtime", "windows"] if platform == WINDOWS else ["runtime"]
-    sources = [pythons.PINS, START / "linux" / "sitecustomize.py", Path(pythons.__file__), Path(trimming.__file__)]
+    sources = [pythons.PINS, pythons.TRUST, Path(pythons.__file__), Path(trimming.__file__)]
     sources += [ROOT / "requirements" / f"{name}.txt" for name in lists]
     folder = work / "pythons" / platform
     ready = folder / hashlib.sha256(b"".join(file.read_bytes() for file in sources)).hexdigest()[:12]
@@ -64,13 +53,14 @@ def _python(platform: str, work: Path, wheels: Path | None) -> Path:
     shutil.rmtree(folder, ignore_errors=True)
     python = folder / "unfinished"
     pythons.lay_out(platform, python, work / "downloads")
+    pythons.bind_to_product(platform, python)
     packages = pythons.site_packages(platform, python)
     systems = {name: portable_folder.linux_systems(processor) for processor, name in LINUX.items()}
     portable_folder.install(
         packages, wheels, systems.get(platform, ["win_amd64"]), lists, version=pythons.minor_version(platform)
     )
     trimming.trim(python, packages)
-    _compile(python, python if platform == _own_platform() else _python(_own_platform(), work, wheels))
+    _compile(python, python if platform == own_platform() else _python(own_platform(), work, wheels))
     return python.rename(ready)
 
 

@@ -22,13 +22,12 @@ _OF_THE_STANDARD_LIBRARY: Final = (
     "curses",
     "ensurepip",
     "idlelib",
-    "lib2to3",
     "pydoc_data",
     "test",
     "tkinter",
     "turtle*",
     "venv",
-    *(f"lib-dynload/{name}.*" for name in ("_*test*", "_crypt", "_curses*", "_tkinter", "nis", "readline", "xx*")),
+    *(f"lib-dynload/{name}.*" for name in ("_*test*", "_curses*", "_tkinter", "readline", "xx*")),
 )
 _OF_THE_PACKAGES: Final = (
     "bin",  # their first line names the Python of the build

@@ -15,22 +15,25 @@ from config.places import PACKAGED, ROOT, default_data_folder
 def test_all_platforms_have_one_python_that_the_product_runs_on_and_every_package_a_hash():
     platforms = (pythons.WINDOWS, *debian.ARCHITECTURES)
     (version,) = {pythons.minor_version(platform) for platform in platforms}
+    assert version == (ROOT / ".python-version").read_text().strip()
     assert version in portable_folder.VERSIONS
     assert {len(bytes.fromhex(pin.sha256)) for platform in platforms for pin in pythons.pins_of(platform)} == {32}
 
 
 def test_a_download_with_another_hash_is_refused(tmp_path):
     pin = pythons.pins_of("linux-64")[0]
-    (tmp_path / pin.file_name).write_bytes(b"another")
+    file = tmp_path / pin.platform / pin.file_name
+    file.parent.mkdir()
+    file.write_bytes(b"another")
     with pytest.raises(pythons.CannotBuild, match="does not have the hash"):
         pythons.fetch([pin], tmp_path)
     fitting = replace(pin, sha256=hashlib.sha256(b"another").hexdigest())
-    assert pythons.fetch([fitting], tmp_path) == {fitting: tmp_path / pin.file_name}
+    assert pythons.fetch([fitting], tmp_path) == {fitting: file}
 
 
 def test_missing_tools_are_named_before_anything_is_made(tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", str(tmp_path))
-    with pytest.raises(pythons.CannotBuild, match=r"(?s)micromamba is missing.*makensis is missing: apt install nsis"):
+    with pytest.raises(pythons.CannotBuild, match=r"(?s)makensis is missing: apt install nsis.*dpkg-deb is missing"):
         installers.build(tmp_path / "dist", tmp_path / "build")
     assert not list(tmp_path.iterdir())
 

@@ -24,14 +24,14 @@ def wanted(monkeypatch: pytest.MonkeyPatch) -> list[tuple[list[str], list[str]]]
 
 @pytest.mark.slow
 def test_a_folder_for_windows_starts_by_a_batch_file(tmp_path: Path, wanted: list[tuple[list[str], list[str]]]) -> None:
-    given = tmp_path / "python-3.11.9-embed-amd64.zip"
+    given = tmp_path / "python-3.14.8-embed-amd64.zip"
     with zipfile.ZipFile(given, "w") as archive:
         archive.writestr("python.exe", "")
-        archive.writestr("python311._pth", "python311.zip\n.\n")
+        archive.writestr("python314._pth", "python314.zip\n.\n")
     folder = tmp_path / "folder"
     portable_folder.build(given, folder)
     assert wanted == [(["win_amd64"], ["runtime", "windows"])]
-    assert "..\\app" in (folder / "python" / "python311._pth").read_text()
+    assert "..\\app" in (folder / "python" / "python314._pth").read_text()
     start = (folder / "开始使用.bat").read_bytes()
     assert start.count(b"\r\n") == start.count(b"\n")
     assert start.endswith(b"python\\pythonw.exe -X utf8 start.py start\r\n")
@@ -48,7 +48,7 @@ def test_a_folder_for_windows_starts_by_a_batch_file(tmp_path: Path, wanted: lis
 
 @pytest.mark.slow
 def test_a_folder_for_linux_starts_by_a_double_click(tmp_path: Path, wanted: list[tuple[list[str], list[str]]]) -> None:
-    given = tmp_path / "cpython-3.11-aarch64-unknown-linux-gnu-install_only.tar.gz"
+    given = tmp_path / "cpython-3.14-aarch64-unknown-linux-gnu-install_only.tar.gz"
     with tarfile.open(given, "w:gz") as archive:
         archive.addfile(tarfile.TarInfo("python/bin/python3"), io.BytesIO())
     portable_folder.build(given, tmp_path / "folder")
@@ -60,7 +60,7 @@ def test_a_folder_for_linux_starts_by_a_double_click(tmp_path: Path, wanted: lis
 
 
 @pytest.mark.parametrize(
-    "name", ["cpython-3.11-loongarch64-unknown-linux-gnu.tar.gz", "python-3.11.9-embed-arm64.zip", "python.tar.gz"]
+    "name", ["cpython-3.14-loongarch64-unknown-linux-gnu.tar.gz", "python-3.14.8-embed-arm64.zip", "python.tar.gz"]
 )
 def test_another_processor_is_refused_before_a_folder_is_made(tmp_path, name):
     with pytest.raises(portable_folder.OtherProcessor, match="LoongArch"):
@@ -68,16 +68,16 @@ def test_another_processor_is_refused_before_a_folder_is_made(tmp_path, name):
     assert not (tmp_path / "folder").exists()
 
 
-@pytest.mark.parametrize("version", ["3.13", "3.14"])
+@pytest.mark.parametrize("version", ["3.14", "3.15"])
 def test_the_version_is_that_of_the_archive(tmp_path, monkeypatch, version):
     asked, short = [], version.replace(".", "")
     monkeypatch.setattr(portable_folder, "install", lambda to, *_rest, **how: asked.append((to, how.get("version"))))
     monkeypatch.setattr(portable_folder, "PRODUCT", ())
-    with zipfile.ZipFile(tmp_path / "renamed-3.11-amd64.zip", "w") as archive:
+    with zipfile.ZipFile(tmp_path / "renamed-3.13-amd64.zip", "w") as archive:
         archive.writestr(f"python{short}.dll", "")
     with tarfile.open(tmp_path / "renamed-x86_64.tar.gz", "w:gz") as archive:
         archive.addfile(tarfile.TarInfo(f"python/lib/python{version}/os.py"), io.BytesIO())
-    portable_folder.build(tmp_path / "renamed-3.11-amd64.zip", tmp_path / "windows")
+    portable_folder.build(tmp_path / "renamed-3.13-amd64.zip", tmp_path / "windows")
     portable_folder.build(tmp_path / "renamed-x86_64.tar.gz", tmp_path / "linux")
     assert asked == [
         (tmp_path / "windows/python/Lib/site-packages", version),
@@ -87,10 +87,10 @@ def test_the_version_is_that_of_the_archive(tmp_path, monkeypatch, version):
 
 
 def test_a_python_that_the_package_refuses_makes_no_folder(tmp_path):
-    with zipfile.ZipFile(tmp_path / "python-3.10.11-embed-amd64.zip", "w") as archive:
+    with zipfile.ZipFile(tmp_path / "python-3.13.9-embed-amd64.zip", "w") as archive:
         archive.writestr("python310.dll", "")
     with pytest.raises(ValueError, match=r"3\.11"):
-        portable_folder.build(tmp_path / "python-3.10.11-embed-amd64.zip", tmp_path / "folder")
+        portable_folder.build(tmp_path / "python-3.13.9-embed-amd64.zip", tmp_path / "folder")
     assert not (tmp_path / "folder").exists()
     project = tomllib.loads((portable_folder.ROOT / "pyproject.toml").read_text())["project"]
     first, *_between, last = portable_folder.VERSIONS

@@ -8,6 +8,7 @@ from io import StringIO
 from pathlib import Path
 from threading import Thread
 
+import django
 import pytest
 from django.core.management import CommandError, call_command
 
@@ -40,7 +41,7 @@ def test_a_package_with_a_known_vulnerability_is_named(service: str) -> None:
     told = StringIO()
     with pytest.raises(CommandError, match="Upgrade"):
         call_command("check_packages", service=service, stdout=told)
-    assert told.getvalue().lower().startswith("django 5.")
+    assert told.getvalue().lower().startswith(f"django {django.__version__}:")
     assert "PYSEC-2024-157" in told.getvalue()
 
 

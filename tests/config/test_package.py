@@ -111,10 +111,10 @@ def test_a_database_that_an_earlier_release_misplaced_is_fetched(tmp_path, monke
 
 def test_a_database_that_is_too_old_is_refused_with_a_sentence(monkeypatch):
     def refuse(_arguments):
-        raise NotSupportedError("PostgreSQL 14 or later is required (found 13.4).")
+        raise NotSupportedError("PostgreSQL 15 or later is required (found 13.4).")
 
     monkeypatch.setattr(command, "execute_from_command_line", refuse)
-    with pytest.raises(SystemExit, match=r"too old: PostgreSQL 14 .* Upgrade it"):
+    with pytest.raises(SystemExit, match=r"too old: PostgreSQL 15 .* Upgrade it"):
         command.run(["manage.py", "migrate"])
 
 

@@ -88,10 +88,9 @@ def test_the_version_is_that_of_the_archive(tmp_path, monkeypatch, version):
 
 def test_a_python_that_the_package_refuses_makes_no_folder(tmp_path):
     with zipfile.ZipFile(tmp_path / "python-3.13.9-embed-amd64.zip", "w") as archive:
-        archive.writestr("python310.dll", "")
-    with pytest.raises(ValueError, match=r"3\.11"):
+        archive.writestr("python313.dll", "")
+    with pytest.raises(ValueError, match=r"3\.14"):
         portable_folder.build(tmp_path / "python-3.13.9-embed-amd64.zip", tmp_path / "folder")
     assert not (tmp_path / "folder").exists()
     project = tomllib.loads((portable_folder.ROOT / "pyproject.toml").read_text())["project"]
-    first, *_between, last = portable_folder.VERSIONS
-    assert project["requires-python"] == f">={first},<3.{int(last[2:]) + 1}"
+    assert project["requires-python"] == f">={portable_folder.VERSIONS[0]}"

@@ -23,7 +23,7 @@ from evaluation.base.core.errors import NotAllowed
 from evaluation.base.core.transitions import Transition, allowed
 from evaluation.base.roster.models import Membership, User
 from tests.walker.arguments import Action, Arguments
-from tests.walker.cycle import M, update
+from tests.walker.cycle import update
 from tests.walker.position import assert_restart_changes_nothing, plans_of, restart
 from tests.walker.world import World
 
@@ -73,7 +73,7 @@ def state_of(row: Model | None) -> str:
     return getattr(row, "state", "")
 
 
-def reload(row: M) -> M | None:
+def reload[M: Model](row: M) -> M | None:
     return type(row)._base_manager.filter(pk=row.pk).first()
 
 

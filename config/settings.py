@@ -2,6 +2,7 @@
 
 import importlib.util
 from pathlib import Path
+from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
@@ -176,6 +177,7 @@ DOOR_ADDRESS: str = env("DOOR_ADDRESS", default="")
 
 # Without EMAIL_URL no mail leaves, and people are listed for a call instead.
 MAIL_LEAVES = bool(env("EMAIL_URL", default=""))
+MAILERS: dict[str, dict[str, Any]]  # set by `mail_settings`
 with reading("EMAIL_URL", ("like smtp+ssl://user:code@host:465", "形如 smtp+ssl://账号:授权码@主机:465 的地址")):
     vars().update(mail_settings(env))
 

@@ -2,9 +2,13 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING
 
 from django.urls import Resolver404, ResolverMatch, URLPattern, URLResolver
 from django.urls.resolvers import RoutePattern
+
+if TYPE_CHECKING:
+    from django_stubs_ext import StrOrPromise
 
 Patterns = Sequence[URLPattern | URLResolver]
 
@@ -19,13 +23,13 @@ class ByFirstWord(URLResolver):
             lists[_first_word(str(pattern.pattern))].append(pattern)
         self._by_word = {word: URLResolver(RoutePattern(""), listed) for word, listed in lists.items()}
 
-    def resolve(self, path: str) -> ResolverMatch:
+    def resolve(self, path: StrOrPromise) -> ResolverMatch:
         if (resolver := self._by_word.get(_first_word(path))) is None:
             raise Resolver404({"path": path})
         return resolver.resolve(path)
 
 
-def _first_word(path: str) -> str:
+def _first_word(path: StrOrPromise) -> str:
     return path.partition("/")[0]
 
 

@@ -52,7 +52,7 @@ class LimitedUploadHandler(FileUploadHandler):
             self.kept.write(raw_data)
         return None
 
-    def file_complete(self, file_size: int) -> UploadedFile | None:
+    def file_complete(self, file_size: int) -> UploadedFile[bytes] | None:
         if not self.is_mine:
             return None
         if self.kept is None:

@@ -59,7 +59,7 @@ class UploadNotKept(Refusal):
     now = _("Choose the file again.")
 
 
-class MissingUpload(UploadedFile):
+class MissingUpload(UploadedFile):  # type: ignore[type-arg]  # generic in the stubs only
     """A file of which only the name is left. Its field shows `refusal`, so the form is not saved without it."""
 
     def __init__(self, name: str, size: int, refusal: Refusal) -> None:
@@ -149,10 +149,10 @@ class _Keeper:
 
     def __init__(self, sender: _Sender) -> None:
         self.sender = sender
-        self.tokens: dict[UploadedFile, _Token | None] = {}
+        self.tokens: dict[UploadedFile[bytes], _Token | None] = {}
         self.sizes: list[int] | None = None  # of all that is kept for this kind of sender
 
-    def token_for(self, field: str, file: UploadedFile) -> _Token | None:
+    def token_for(self, field: str, file: UploadedFile[bytes]) -> _Token | None:
         """None if the file cannot be kept."""
         if file not in self.tokens:
             try:
@@ -162,7 +162,7 @@ class _Keeper:
                 self.tokens[file] = None
         return self.tokens[file]
 
-    def _keep(self, field: str, file: UploadedFile) -> _Token | None:
+    def _keep(self, field: str, file: UploadedFile[bytes]) -> _Token | None:
         kind, size = self.sender.kind, file.size or 0
         if self.sizes is None:
             self.sizes = [stored.size for stored in _still_kept() if stored.kind == kind]
@@ -175,7 +175,7 @@ class _Keeper:
         self.sizes.append(size)
         return _Token(field, file.name or "", file.content_type or "", key.hex(), stored)
 
-    def restore(self, token: _Token) -> UploadedFile:
+    def restore(self, token: _Token) -> UploadedFile[bytes]:
         data = None
         if not token.stored.is_expired:
             with suppress(FileNotFoundError, CryptoError), default_storage.open(token.stored.path) as encrypted:
@@ -223,7 +223,7 @@ def mark_taken(file: object) -> None:
         vars(file)["_is_taken"] = True
 
 
-def untaken_files(request: HttpRequest) -> list[UploadedFile]:
+def untaken_files(request: HttpRequest) -> list[UploadedFile[bytes]]:
     """Return the files of this request that no field has taken."""
     return [file for _field, files in request.FILES.lists() for file in files if not hasattr(file, "_is_taken")]
 
@@ -239,7 +239,7 @@ class BoundUpload(forms.BoundField):
         has_file = any(token for _file, token in self._sent_files())
         return super().build_widget_attrs(attrs, widget) | ({"required": False} if has_file else {})
 
-    def _sent_files(self) -> Iterator[tuple[UploadedFile, _Token | None]]:
+    def _sent_files(self) -> Iterator[tuple[UploadedFile[bytes], _Token | None]]:
         """Not a single file that its field has refused: it would only be refused again.
 
         A form that was not checked, because the button of another part was pressed, shows those that nobody took.
@@ -251,7 +251,7 @@ class BoundUpload(forms.BoundField):
                 is_usable = not isinstance(file, MissingUpload) and 0 < file.size <= vars(self.field)["largest"]
                 yield file, keeper.token_for(self.html_name, file) if is_usable else None
 
-    def _line(self, file: UploadedFile, token: _Token | None) -> str:
+    def _line(self, file: UploadedFile[bytes], token: _Token | None) -> str:
         if token is None:
             is_told = any(f"“{file.name}”" in error for error in self.errors)
             return "" if is_told else format_html('<span class="errorlist">{}</span>', UploadNotKept(name=file.name))

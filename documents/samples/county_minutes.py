@@ -97,8 +97,9 @@ def minutes() -> tuple[Paper, ...]:
             for deputy in DEPUTIES
         ),
     }
+    undated: dict[str, Any] = meeting | {"made_on": None}
     return (
-        Invitation(**meeting | {"made_on": None}, invited=("何映雪", "陆听澜"), deputy_count=3, retention_years=10),
+        Invitation(**undated, invited=("何映雪", "陆听澜"), deputy_count=3, retention_years=10),
         ReplySlip(**meeting),
         LeaveRequest(**meeting),
         MeetingRecord(**proceedings, recorder="许闻笛", officers="总监票人卫子衿，监票人方既白，计票人程远"),

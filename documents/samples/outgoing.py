@@ -23,7 +23,7 @@ def outgoing(shared: Round, title: str, day: date, place: str) -> tuple[Paper, .
         marking="赞成的打“√”，其余留空。",
     )
     covering = shared.issuer if shared.organiser.endswith("主席团") else f"{shared.issuer}办公室"
-    decision = meeting | {"round": deciding, "title": "民生实事项目票决会"}
+    decision: dict[str, Any] = meeting | {"round": deciding, "title": "民生实事项目票决会"}
     return (
         NewsBrief(
             **meeting,

@@ -7,7 +7,7 @@ from django.core.files.base import ContentFile
 from django.db import models
 
 
-class PackedText(models.TextField):  # type: ignore[type-arg]  # generic in the stubs only
+class PackedText(models.TextField):
     """A text field that is stored compressed, and so cannot be searched in the database.
 
     SQLite compresses no text by itself, and PostgreSQL compresses only long texts.

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cache
-from typing import Any
+from typing import Any, cast
 
 from django.db.models import Count, Exists, Min, OuterRef, Q, QuerySet
 from django.urls import reverse
@@ -193,7 +193,7 @@ def _open_kinds(who: Membership, plans: list[Plan]) -> QuerySet[Todo, Any]:
     # A deputy's role never lapses, so `ended_at` is the only check needed.
     accounts = Membership.objects.filter(role=Role.DEPUTY, deputy=OuterRef("deputy"), ended_at=None)
     asked = asked_for(who)
-    own = asked | (Q(deputy__isnull=False) & ~Exists(accounts))
+    own = asked | cast("Q", Q(deputy__isnull=False) & ~Exists(accounts))
     todos = Todo.objects.filter(period__in=[period_of(plan) for plan in plans]).exclude(kind__in=PRIVATE).order_by()
     by_kind = todos.values("period", "kind").annotate(
         asked=Count("pk", filter=asked), own=Count("pk", filter=own), first_due=Min("due_on", filter=own)

@@ -22,7 +22,7 @@ OF_AN_ACCOUNT = 4  # guessed at from many addresses
 OF_AN_ADDRESS = 20  # which tries many accounts; a hall shares one, too
 
 
-class Limits(AxesDatabaseHandler):  # type: ignore[misc]  # axes has no types
+class Limits(AxesDatabaseHandler):
     def is_allowed(self, request: HttpRequest, credentials: dict[str, Any] | None = None) -> bool:
         """Count failures separately for a device on which this account has signed in before."""
         username = get_client_username(request, credentials) or ""

@@ -10,7 +10,7 @@ class Session(AbstractBaseSession):
 
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, null=True, related_name="sessions")
 
-    class Meta(AbstractBaseSession.Meta):  # type: ignore[name-defined, misc]  # django-stubs leave it out
+    class Meta(AbstractBaseSession.Meta):
         abstract = False
 
     @classmethod

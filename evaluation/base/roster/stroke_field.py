@@ -7,7 +7,7 @@ from django.db import models
 from documents.strokes import LONGEST_KEY, stroke_key
 
 
-class StrokesField(models.CharField):  # type: ignore[type-arg]  # Django's class takes no argument when it runs
+class StrokesField(models.CharField):
     """Follows the row's `name` in `save` and `bulk_create`. Whoever writes the name by `update` writes this too."""
 
     def __init__(self, **options: Any) -> None:

@@ -5,7 +5,7 @@ from typing import Any
 from django.db import models
 
 
-class DigestField(models.TextField):  # type: ignore[type-arg]  # generic in the stubs only
+class DigestField(models.TextField):
     """Hexadecimal digits in Python, half as many bytes in the database."""
 
     def get_internal_type(self) -> str:

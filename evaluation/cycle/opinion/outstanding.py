@@ -1,6 +1,7 @@
 """What whoever closes a list or a year is told about opinions: one sentence with the names, or none."""
 
 from collections.abc import Collection, Iterable
+from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
@@ -24,7 +25,9 @@ def still_waiting(assessments: Iterable[Assessment]) -> list[str]:
 
 def still_collecting(assessments: Iterable[Assessment]) -> list[str]:
     """Only a poster brings in opinions that the office does not know of."""
-    keys = assessments.values("pk") if isinstance(assessments, QuerySet) else [about.pk for about in assessments]
+    keys: Iterable[Any] = (
+        assessments.values("pk") if isinstance(assessments, QuerySet) else [about.pk for about in assessments]
+    )
     collecting = with_open_poster(Assessment.objects.filter(pk__in=keys))
     names = list(collecting.values_list(subject_name(), flat=True))
     return _naming(_("The collection was not closed, and its poster still takes opinions"), names)

@@ -103,7 +103,7 @@ def deputies_who_vote(plan: Plan) -> QuerySet[Deputy]:
     if evaluators not in {"committee", "voters"}:
         return Deputy.objects.none()
     roster = StandingMember if evaluators == "committee" else VoterRep
-    voting = roster.objects.filter(congress=plan.congress_id, is_active=True, votes=True)
+    voting: QuerySet[Any] = roster.objects.filter(congress=plan.congress_id, is_active=True, votes=True)
     return Deputy.objects.filter(pk__in=voting.values("deputy"))
 
 

@@ -71,7 +71,9 @@ def with_disputes(rows: QuerySet[Item], by: Membership | None = None) -> QuerySe
     """Annotate the cached properties of each item. Those about disputes say only what the reader `by` knows."""
     waiting = Exists(_disputes_known(by).filter(state=DisputeState.WAITING))
     cached = {"awaits_ruling": waiting, "is_disputed": ExpressionWrapper(_disputed(by), BooleanField())}
-    return rows.annotate(**cached, needs_sign_off=_NEEDS_SIGN_OFF, measure_due_on=_MEASURE_DUE_ON)
+    return rows.annotate(  # type: ignore[no-redef]  # it fills the cached properties
+        **cached, needs_sign_off=_NEEDS_SIGN_OFF, measure_due_on=_MEASURE_DUE_ON
+    )
 
 
 def standings(today: date, by: Membership | None = None) -> dict[str, Q]:

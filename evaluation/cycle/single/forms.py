@@ -390,10 +390,11 @@ class OutlineForm(DetailsForm, BallotFields):
             data["reporting"] = _by_strokes(data["reporting"])
         if data["by_strokes"] and not isinstance(voters, int):
             voters = _by_strokes(voters)
+        limit: dict[str, Any] = {"minutes_limit": data["minutes_limit"] or 0}
         outline = Outline(
             **self.outline_fields(voters),
             **{name: data[name] for name in ("subjects", "reporting", "rule")},
-            **{name: data[name] for name in AS_IN_THE_PLAN} | {"minutes_limit": data["minutes_limit"] or 0},
+            **{name: data[name] for name in AS_IN_THE_PLAN} | limit,
             scale=scale,
             ballot=ballot,
             threshold=threshold,

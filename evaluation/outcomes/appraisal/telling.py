@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
+from typing import Any
 
 from django.urls import reverse
 from django.utils.translation import gettext_noop
@@ -33,7 +34,7 @@ def tell_deputies(
 
     `reason`: why something was taken back. Such a notification has no link, as the page may be gone.
     """
-    whom = deputies or appraisal.deputy_appraisals.values("mandate__deputy")
+    whom: Iterable[Any] = deputies or appraisal.deputy_appraisals.values("mandate__deputy")
     accounts = Membership.objects.filter(
         congress=appraisal.congress_id, role=Role.DEPUTY, deputy__in=whom, ended_at=None
     )

@@ -113,7 +113,7 @@ def _stations(congress: Congress, year: int) -> Iterator[Part]:
     yield Part(_("Stations"), [Line(words, count, "") for words, count in lines])
     years = StationYear.objects.filter(station__congress=congress, year=year)
     heard, *outcomes = years.aggregate(
-        *map(Sum, ("heard", "answered", "solved", "taken_up", "solved_indirectly"))
+        *(Sum(name) for name in ("heard", "answered", "solved", "taken_up", "solved_indirectly"))
     ).values()
     if heard:
         names = [_("Replied to or referred"), _("Confirmed resolved by voters"), _("Taken up as suggestions")]

@@ -108,10 +108,8 @@ def _by_congress(title: str, congresses: Sequence[Congress], sums: Mapping[int, 
 
 def _attendance(congresses: Sequence[Congress], year: int) -> Iterator[Part]:
     years = DutyYear.objects.filter(congress__in=congresses, year=year, invited__gt=0).order_by()
-    sums = {
-        row["congress"]: (row["sum_came"], row["sum_invited"])
-        for row in years.values("congress").annotate(**SUMS_OF_YEARS)
-    }
+    summed: QuerySet[DutyYear, Any] = years.values("congress").annotate(**SUMS_OF_YEARS)
+    sums = {row["congress"]: (row["sum_came"], row["sum_invited"]) for row in summed}
     if sums:
         rows = [(_("Total"), sum(came for came, _of in sums.values()), sum(of for _came, of in sums.values()))]
         rows += [(congress.name, *sums.get(congress.pk, (0, 0))) for congress in congresses]

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable
 from datetime import date, timedelta
+from typing import Any
 
 from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Sum, Value
 from django.db.models.functions import Round
@@ -167,7 +168,8 @@ def attendance_in(first: date, last: date, mandates: Collection[int]) -> dict[in
     """Attendance counts per deputy for a date range. For whole years, use `DutyYear`."""
     days = {"activity__begins_at__gte": start_of(first), "activity__begins_at__lt": start_of(last + timedelta(days=1))}
     held = Attendance.objects.filter(IN_TOTALS, mandate__in=mandates, activity__state=ActivityState.HELD, **days)
-    return {row.pop("mandate"): row for row in held.values("mandate").annotate(**ATTENDED)}
+    rows: QuerySet[Attendance, Any] = held.values("mandate").annotate(**ATTENDED)
+    return {row.pop("mandate"): row for row in rows}
 
 
 def duty_years(year: int, mandates: Collection[int]) -> dict[int, DutyYear]:

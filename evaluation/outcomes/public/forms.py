@@ -62,7 +62,8 @@ class ArticleForm(forms.Form):
         if article:
             fields = [name for name in self.base_fields if name not in {"is_public", "photos", "removed"}]
             usual = {name: getattr(article, name) for name in fields} | {"is_public": article.published_at}
-        super().__init__(*args, **(options | {"initial": usual}))
+        options["initial"] = usual
+        super().__init__(*args, **options)
         self.pictures = list(article.pictures.all()) if article else []
         removed: Any = self.fields["removed"]
         removed.choices = [(picture.number, str(picture)) for picture in self.pictures]
@@ -90,7 +91,8 @@ class ProfileForm(forms.Form):
 
     def __init__(self, *args: Any, profile: Profile | None, **options: Any) -> None:
         initial = {name: getattr(profile, name) for name in ("words", "shows_post", "phone")} if profile else {}
-        super().__init__(*args, **(options | {"initial": initial}))
+        options["initial"] = initial
+        super().__init__(*args, **options)
 
 
 class ApprovalForm(forms.Form):
@@ -111,7 +113,8 @@ class ApprovalForm(forms.Form):
 
     def __init__(self, *args: Any, preview: Preview, **options: Any) -> None:
         initial = {"hidden": preview.proposed, "seen": preview.version}
-        super().__init__(*args, **(options | {"initial": initial}))
+        options["initial"] = initial
+        super().__init__(*args, **options)
         self.preview = preview
         field: Any = self.fields["hidden"]
         field.choices = [(passage, labelled(kind, passage)) for passage, kind in preview.passages.items()]

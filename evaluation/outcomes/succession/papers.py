@@ -73,7 +73,7 @@ def _of_the_end(case: ExitCase, accepted: ExitStep | None) -> dict[str, Paper]:
     papers: dict[str, Paper] = {"report": changes.report()}
     if accepted:
         post = "" if congress.level == Level.TOWN else post_held(mandate)
-        about = _about(case, None) | {"round": changes.announcing, "post": post}
+        about: dict[str, Any] = _about(case, None) | {"round": changes.announcing, "post": post}
         papers["notice"] = AcceptanceNotice(**about, meeting=accepted.people, accepted_on=accepted.day)
     elif case.state == ExitState.ENDED:
         papers["termination"] = changes.notice(

@@ -245,13 +245,13 @@ def planned_in(congress: Congress, year: int) -> QuerySet[Activity]:
 SUMS_OF_YEARS = {f"sum_{name}": Sum(name, default=0) for name in ("invited", "came", "excused", "spoke")}
 
 
-def by_group(by: Membership, year: int) -> QuerySet[DutyYear, dict[str, Any]]:
+def by_group(by: Membership, year: int) -> QuerySet[DutyYear, Any]:
     """A year's attendance totals per group. Leaders see only their own group."""
     groups = ("mandate__group__order", "mandate__group__name")
     return people_in(by, year).order_by(*groups).values("mandate__group__name").annotate(**SUMS_OF_YEARS)
 
 
-def by_level(by: Membership, year: int) -> QuerySet[DutyYear, dict[str, Any]]:
+def by_level(by: Membership, year: int) -> QuerySet[DutyYear, Any]:
     """A year's attendance totals per level of mandate."""
     return people_in(by, year).order_by("mandate__level").values("mandate__level").annotate(**SUMS_OF_YEARS)
 

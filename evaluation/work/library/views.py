@@ -84,7 +84,7 @@ def add_text(request: MemberRequest) -> HttpResponse:
     )
 
 
-def _add(*, file: UploadedFile | None, text: str, shelf: str, **facts: Any) -> Text:
+def _add(*, file: UploadedFile[bytes] | None, text: str, shelf: str, **facts: Any) -> Text:
     """Raises the refusals of `documents.extraction` for a file that cannot be read."""
     if file and shelf != Shelf.TEMPLATE:
         text = extract_text(file.read(), str(file.name)).with_short_rows()

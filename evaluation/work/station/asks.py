@@ -1,7 +1,7 @@
 """Prompts about stations. Concerns are summarised in one line, however many there are."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from datetime import date, timedelta
 from operator import itemgetter
 from typing import Any
@@ -84,7 +84,7 @@ def _overdue(due: Counter[date]) -> Iterator[Ask]:
         yield _counted(_("Follow up overdue concerns"), sum(late.values()), min(late))
 
 
-def _at_desks(desks: list[dict[str, Any]], book: RuleBook) -> Iterator[Ask]:
+def _at_desks(desks: list[Mapping[str, Any]], book: RuleBook) -> Iterator[Ask]:
     """Prompt to triage concerns and to announce the next reception day."""
     if count := sum(desk["waiting"] for desk in desks):
         first = min(desk["since"] for desk in desks if desk["waiting"])
@@ -94,7 +94,7 @@ def _at_desks(desks: list[dict[str, Any]], book: RuleBook) -> Iterator[Ask]:
         yield Ask(_("Announce the next reception day"), reverse("station", args=[desk["code"]]), desk["name"], last)
 
 
-def _desks(stations: Q) -> list[dict[str, Any]]:
+def _desks(stations: Q) -> list[Mapping[str, Any]]:
     now = timezone.now()
     unannounced = Reception.objects.filter(
         station=OuterRef("pk"),

@@ -1,7 +1,7 @@
 """Queries for suggestion visibility and handling rules."""
 
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, cast
 
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet, Subquery
 
@@ -20,8 +20,8 @@ from evaluation.work.suggestion.states import ACCEPTED, FOLLOWING_PROMISE, UNDER
 
 # Suggestions that people who are not involved can also read.
 PUBLIC = Q(state__in=ACCEPTED, is_confidential=False)
-PLANNED_WITHOUT_DAY = Q(state=State.CLOSED) & Exists(
-    Reply.objects.filter(GOES_ON, suggestion=OuterRef("pk"), turn=OuterRef("turn"))
+PLANNED_WITHOUT_DAY = cast(
+    "Q", Q(state=State.CLOSED) & Exists(Reply.objects.filter(GOES_ON, suggestion=OuterRef("pk"), turn=OuterRef("turn")))
 )
 # Suggestions whose work is not done.
 STILL_OPEN = Q(state__in=UNDER_WAY) | PLANNED_WITHOUT_DAY

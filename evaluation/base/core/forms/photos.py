@@ -59,7 +59,8 @@ class PhotoField(UploadField):
     """An upload of one photo. The field resizes it, so that the action's transaction does not wait for that."""
 
     def __init__(self, **options: Any) -> None:
-        super().__init__(**({"largest": LARGEST_FILE} | options))
+        usual: dict[str, Any] = {"largest": LARGEST_FILE}
+        super().__init__(**(usual | options))
 
     def clean(self, data: Any, initial: Any = None) -> Any:
         photo = super().clean(data, initial)

@@ -8,7 +8,7 @@ from django.db.models.lookups import Regex
 from documents.spelling import any_spelling
 
 
-class Mentions(Lookup):  # type: ignore[type-arg]  # Django's class takes no argument when it runs
+class Mentions(Lookup):
     """`name__mentions="热合曼"` selects the rows whose name contains this text."""
 
     lookup_name = "mentions"

@@ -5,6 +5,7 @@ The mandate at the congress's own level stands for them, failing that the one en
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
+from typing import Any
 
 from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, When
 
@@ -50,7 +51,7 @@ def held_with(mandate: Mandate, path: str = "mandate") -> Q:
     return Q(**{f"{path}__in": Mandate.objects.filter(deputy=mandate.deputy_id, term=mandate.term_id)})
 
 
-def sharing_work(mandates: Collection[int] | QuerySet[Mandate]) -> dict[int, list[int]]:
+def sharing_work(mandates: Collection[int] | QuerySet[Mandate, Any]) -> dict[int, list[int]]:
     """Mandate ID → those of `mandates` that are of the same person and term, for which its work counts. One query."""
     rows: Iterable[tuple[int, int]] = Mandate.objects.filter(
         pk__in=mandates, deputy__mandates__term=F("term")

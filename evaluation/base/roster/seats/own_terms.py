@@ -9,6 +9,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import takewhile
+from typing import Any
 
 from django.db.models import F, Q, QuerySet
 from django.utils import timezone
@@ -185,7 +186,7 @@ class Service:
         return not (self.has_outlasted_term and term.ended_on and year >= first_report_year(term.ended_on + _DAY))
 
 
-def services(mandates: Collection[int] | QuerySet[Mandate], day: date | None = None) -> dict[int, Service]:
+def services(mandates: Collection[int] | QuerySet[Mandate, Any], day: date | None = None) -> dict[int, Service]:
     """Return, by mandate ID, the service on a day of those whose deputy has a seat in another congress.
 
     For everybody else it is simply the one seat on the one roster.

@@ -1,7 +1,7 @@
 """Views of signing in and out."""
 
 from datetime import timedelta
-from typing import Any
+from typing import Any, cast
 
 from axes.helpers import get_cool_off
 from django.conf import settings
@@ -86,7 +86,8 @@ class SignIn(LoginView):
 
 def locked(request: HttpRequest, *_args: object, **_kwargs: object) -> HttpResponse:
     """What a person sees whose account is locked after too many failures (AXES_LOCKOUT_CALLABLE)."""
-    return render(request, "roster/locked.html", {"minutes": get_cool_off() // timedelta(minutes=1)}, status=429)
+    cool_off = cast("timedelta", get_cool_off())  # AXES_COOLOFF_TIME is always set
+    return render(request, "roster/locked.html", {"minutes": cool_off // timedelta(minutes=1)}, status=429)
 
 
 @require_POST

@@ -91,7 +91,8 @@ def follow_release() -> None:
     for bundle in Bundle.objects.filter(plan__in=left_open, corrects=None).select_related("plan__congress"):
         with transaction.atomic():
             seal_further_ratings(bundle, system_membership(bundle.plan.congress))
-    for holder in (*Plan.objects.filter(state__in=OUT).select_related("congress"), *Congress.objects.all()):
+    holders: list[Holder] = [*Plan.objects.filter(state__in=OUT).select_related("congress"), *Congress.objects.all()]
+    for holder in holders:
         keep_final_papers(holder)
     compare_copies(watched().exclude(edition=edition()))  # the copies just taken from a bundle
 

@@ -142,7 +142,7 @@ def import_opinions(request: MemberRequest) -> HttpResponse:
     )
 
 
-def _import_file(*, plan: Plan | None, file: UploadedFile, by: Membership) -> HttpResponse:
+def _import_file(*, plan: Plan | None, file: UploadedFile[bytes], by: Membership) -> HttpResponse:
     if plan is None:
         raise ValidationError(_("No plan is currently collecting opinions."))
     return receive_table(OpinionsImporter(by, plan.code), file.name or "", file.read())

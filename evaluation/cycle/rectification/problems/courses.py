@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from typing import cast
 
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment
@@ -54,7 +55,8 @@ def courses_of(about: Assessment) -> list[Course]:
         rows = [row for keys, row in answers if keys & alike.get(key, {key})]
         numbers = dict.fromkeys(row.pk if isinstance(row, Item) else row.part_of_id for row in rows)
         items = [latest[number] for number in numbers if number in latest]
-        courses.append(Course(raised, letters.get(raised.key), items, rows[0] if rows and not items else None))
+        decision = cast("Decision", rows[0]) if rows and not items else None  # an item among them would be in `items`
+        courses.append(Course(raised, letters.get(raised.key), items, decision))
     return courses
 
 

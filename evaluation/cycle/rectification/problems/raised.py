@@ -207,7 +207,8 @@ def opinions_behind(made: QuerySet[Item]) -> QuerySet[Opinion]:
     """A union: for OR between the subqueries the database would go through all the city's opinions."""
     parts = Decision.objects.filter(part_of__in=made)
     named = (rows.order_by().values("opinion") for rows in (made, parts, Dispute.objects.filter(item__in=made)))
-    topics = (Opinion.objects.filter(topic__in=rows.values("opinion__topic")) for rows in (made, parts))
+    answers: tuple[QuerySet[Any], ...] = (made, parts)
+    topics = (Opinion.objects.filter(topic__in=rows.values("opinion__topic")) for rows in answers)
     first, *others = (rows.order_by().values("pk") for rows in topics)
     return Opinion.objects.filter(pk__in=first.union(*others, *named, all=True))
 

@@ -30,7 +30,7 @@ def upload_reports(request: MemberRequest, code: str) -> HttpResponse:
     """Take many Word files in one go; they are read in the background, and shown on the sheet."""
     plan = _plan_of(request, code)
 
-    def keep(*, documents: list[UploadedFile], by: Membership) -> ReportBatch:
+    def keep(*, documents: list[UploadedFile[bytes]], by: Membership) -> ReportBatch:
         given = [(file.name or "", file.read()) for file in documents]
         return actions.store_files(plan=plan, files=given, by=by)
 

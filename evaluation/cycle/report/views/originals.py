@@ -32,7 +32,7 @@ def add_original(request: MemberRequest, code: str) -> HttpResponse:
     page = page_of(request, code)
     check_form(request, ADD_ORIGINAL, page.report)
 
-    def add(*, file: UploadedFile, by: Membership) -> None:
+    def add(*, file: UploadedFile[bytes], by: Membership) -> None:
         name, data = file.name or "", file.read()
         if not is_document(name, data):
             read_report(data, name)  # refuses what is no text either

@@ -4,6 +4,7 @@ So no list, figure, to-do or paper has to know of withdrawals.
 """
 
 from collections.abc import Iterable, Iterator
+from typing import cast
 
 from django.db.models import Q, QuerySet
 
@@ -48,7 +49,7 @@ def withdraw_results(results: Iterable[Result], by: Membership) -> list[Line]:
         assessments.append(about)
         publications.add(result.publication_id)
     VoterRemark.objects.filter(assessment__in=assessments).delete()
-    Publication.objects.filter(pk__in=publications - {None}, results=None).delete()
+    Publication.objects.filter(pk__in=cast("set[int]", publications - {None}), results=None).delete()
     if assessments:
         log_events(by, WITHDRAW_RESULT, list(Assessment.objects.filter(pk__in=[about.pk for about in assessments])))
     return lines

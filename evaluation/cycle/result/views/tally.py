@@ -205,7 +205,7 @@ def upload_tally(request: MemberRequest, code: str) -> HttpResponse:
     """Leads to the preview, and from there back to the form."""
     importer, form = TallyImporter(request.membership, code), TallyUploadForm(request.POST, request.FILES)
 
-    def receive(*, table: UploadedFile, by: Membership) -> HttpResponse:  # noqa: ARG001 - the importer has it
+    def receive(*, table: UploadedFile[bytes], by: Membership) -> HttpResponse:  # noqa: ARG001 - the importer has it
         return receive_table(importer, table.name or "", table.read())
 
     context = {"meeting": importer.meeting, "importer": importer}

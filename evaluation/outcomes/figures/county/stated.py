@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
+from typing import Any
 
 from evaluation.base.core.transitions import Logged, Transition, action
 from evaluation.base.core.undoing.way_back import REPEAT
@@ -44,5 +45,5 @@ def as_stated(recorded: Contents, stated: Mapping[str, int]) -> Contents:
         if figures.get("reported", row.reported) != row.reported:  # the records lack some, so these would be low
             row = replace(row, orally=None, in_writing=None, reported_in_term=None)
         levels.append(replace(row, **figures))  # type: ignore[arg-type]  # none of them is `level`
-    of_office = {field: stated.get(field, getattr(recorded, field)) for field in OF_OFFICE}
+    of_office: dict[str, Any] = {field: stated.get(field, getattr(recorded, field)) for field in OF_OFFICE}
     return replace(recorded, levels=tuple(levels) or recorded.levels, **of_office)

@@ -193,7 +193,8 @@ class RulesForm(forms.Form):
         headings = list(table.headings)
         for place, heading in enumerate(headings[: len(self.rules.headings)]):
             values = {name: typed[f"heading-{place}-{name}"] for name in heading_fields()}
-            headings[place] = replace(heading, **values | {"title": values["title"] or heading.title})
+            values["title"] = values["title"] or heading.title
+            headings[place] = replace(heading, **values)
         table = replace(
             table,
             headings=tuple(heading for heading in headings if heading.lines),

@@ -34,7 +34,8 @@ def sum_up_years(congress_id: int, year: int, mandates: Collection[int] | QueryS
     list(Congress.objects.select_for_update(no_key=True).filter(pk=congress_id).values_list("pk"))
     held = Attendance.objects.filter(begun_in(year), mandate__in=mandates, activity__state=ActivityState.HELD)
     # Prefix the aliases: one named after a field would shadow it in later filters.
-    sums = held.order_by().values("mandate").annotate(**{f"sum_{name}": sum_ for name, sum_ in SUMS.items()})
+    aliases = {f"sum_{name}": sum_ for name, sum_ in SUMS.items()}
+    sums: QuerySet[Attendance, Any] = held.order_by().values("mandate").annotate(**aliases)
     rows = [
         DutyYear(
             congress_id=congress_id, year=year, mandate_id=row["mandate"], **{name: row[f"sum_{name}"] for name in SUMS}

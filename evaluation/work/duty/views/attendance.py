@@ -125,7 +125,7 @@ def import_attendance(request: MemberRequest, code: str) -> HttpResponse:
     activity, form = activity_of(request.membership, code), TableForm(request.POST, request.FILES)
     importer = AttendanceImporter(request.membership, code)
 
-    def receive(*, table: UploadedFile, **_others: Any) -> HttpResponse:
+    def receive(*, table: UploadedFile[bytes], **_others: Any) -> HttpResponse:
         return receive_table(importer, table.name or "", table.read())
 
     facts = partial(_sign_in_facts, activity, request.membership)
@@ -138,7 +138,7 @@ def import_attendance_grid(request: MemberRequest) -> HttpResponse:
     by = request.membership
     form = GridForm(posted(request), request.FILES or None, initial={"year": year_asked(request)})
 
-    def receive(*, table: UploadedFile, year: int, **_others: Any) -> HttpResponse:
+    def receive(*, table: UploadedFile[bytes], year: int, **_others: Any) -> HttpResponse:
         return receive_table(GridImporter(by, str(year)), table.name or "", table.read())
 
     return answer(request, receive, form, template="duty/import_grid.html", then=lambda page: page, edits=False)

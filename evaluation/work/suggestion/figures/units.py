@@ -1,7 +1,9 @@
 """A year's figures for each handling unit."""
 
 from collections import Counter, defaultdict
+from collections.abc import Iterable
 from dataclasses import astuple, dataclass, replace
+from typing import Any
 
 from django.db.models import Count, IntegerField, OuterRef
 from django.db.models.functions import Coalesce
@@ -85,5 +87,6 @@ def unit_figures(figures: Figures) -> list[UnitFigures]:
 
 
 def sum_of(rows: list[UnitFigures], name: str) -> UnitFigures:
-    total = UnitFigures(name, *(sum(column) for column in zip(*(row.counts for row in rows), strict=True)))
+    sums: Iterable[Any] = (sum(column) for column in zip(*(row.counts for row in rows), strict=True))
+    total = UnitFigures(name, *sums)
     return replace(total, lacks_outcomes=any(row.lacks_outcomes for row in rows))

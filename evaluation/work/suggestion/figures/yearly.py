@@ -130,7 +130,7 @@ class Figures:
         found = (block for name in sections or SECTIONS for block in counting[name]())
         return [block for block in found if any(line.count for line in block.lines)]
 
-    def _count(self, **conditions: Q | Combinable) -> dict[str, int]:
+    def _count(self, **conditions: Q | Exists) -> dict[str, int]:
         counted = {name: Count("pk", filter=holds) for name, holds in conditions.items()}
         counts = self.suggestions.aggregate(total=Count("pk"), **counted)
         self.total = counts["total"]

@@ -96,6 +96,8 @@ class RulesForm(PeriodsForm):
         given = super().clean() or {}
         if self.errors:
             return given
-        values = {name: given[name] for name in (*PERIODS, *SWITCHES)} | {"classes": tuple(given["classes"])}
+        values: dict[str, Any] = {name: given[name] for name in (*PERIODS, *SWITCHES)} | {
+            "classes": tuple(given["classes"])
+        }
         rules = Rules("own", given["name"], fields=given["fields_named"], basis=self.basis_with(values), **values)
         return {"rules": rules, "since": given["since"]}

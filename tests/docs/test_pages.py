@@ -33,6 +33,7 @@ OF_THE_MAKEFILE = {
     "PART",
     "PYTHON",
     "WHEELS",
+    "INTO",
     "JOBS",
     "INSTALL",
     "ALL",

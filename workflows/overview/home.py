@@ -119,7 +119,7 @@ class HomePage:
             for membership in self.mine
         )
         first, *rest = (todos.values_list("asked", "group__name", *READ, named=True) for todos in per_role)
-        return sorted(first.union(*rest, all=True), key=lambda row: (row.due_on or date.max, row.id))
+        return sorted(first.union(*rest, all=True).order_by(), key=lambda row: (row.due_on or date.max, row.id))
 
     @cached_property
     def _listed(self) -> list[tuple[int, TodoRow]]:

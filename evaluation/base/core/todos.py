@@ -149,7 +149,9 @@ def labels_of(todos: Sequence[Todo]) -> list[tuple[str, str]]:
     if not ids:
         return []
     first, *others = (_label_query(name).filter(pk__in=ids[name]) for name in TODO_SUBJECTS if name in ids)
-    labels = {(name, pk): TODO_SUBJECTS[name].label(*values) for name, pk, values in first.union(*others, all=True)}
+    labels = {
+        (name, pk): TODO_SUBJECTS[name].label(*values) for name, pk, values in first.union(*others, all=True).order_by()
+    }
     return [labels[todo.subject_type, todo.subject_id] for todo in todos]
 
 

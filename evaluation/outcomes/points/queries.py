@@ -100,7 +100,7 @@ def addresses_of(mandate: Mandate, year: int) -> dict[str, str]:
     rows = records.values_list("pk", "code", Value("record"), Value("record")).union(
         attended.values_list("pk", "activity__code", Value("attendance"), Value("activity")), all=True
     )
-    return {f"{kind}:{pk}": reverse(page, args=[code]) for pk, code, kind, page in rows}
+    return {f"{kind}:{pk}": reverse(page, args=[code]) for pk, code, kind, page in rows.order_by()}
 
 
 def quarters_visible_to(by: Membership) -> QuerySet[Quarter]:

@@ -136,7 +136,7 @@ def _on_record(mandates: Mandates, years: Collection[int] | None = None) -> Iter
         _rows_of(origin, mandates, years).values_list("mandate", "report_year", Value(origin.value))
         for origin in Origin
     )
-    return [(seat, year, Origin(origin)) for seat, year, origin in first.union(*others)]
+    return [(seat, year, Origin(origin)) for seat, year, origin in first.union(*others).order_by()]
 
 
 def reported_years(mandates: Sequence[Mandate] | QuerySet[Mandate], day: date | None = None) -> dict[int, set[int]]:

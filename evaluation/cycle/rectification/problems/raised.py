@@ -210,7 +210,7 @@ def opinions_behind(made: QuerySet[Item]) -> QuerySet[Opinion]:
     answers: tuple[QuerySet[Any], ...] = (made, parts)
     topics = (Opinion.objects.filter(topic__in=rows.values("opinion__topic")) for rows in answers)
     first, *others = (rows.order_by().values("pk") for rows in topics)
-    return Opinion.objects.filter(pk__in=first.union(*others, *named, all=True))
+    return Opinion.objects.filter(pk__in=first.union(*others, *named, all=True).order_by())
 
 
 def answering_voters(made: QuerySet[Item]) -> QuerySet[Opinion]:

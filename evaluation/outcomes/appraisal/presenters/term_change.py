@@ -221,4 +221,4 @@ def _sizes(**named: QuerySet[Any]) -> dict[str, int]:
     first, *others = (
         rows.order_by().values_list(models.Value(name)).annotate(size=Count("pk")) for name, rows in named.items()
     )
-    return dict.fromkeys(named, 0) | dict(first.union(*others, all=True))
+    return dict.fromkeys(named, 0) | dict(first.union(*others, all=True).order_by())

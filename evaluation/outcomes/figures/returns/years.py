@@ -18,7 +18,7 @@ def years_of(request: HttpRequest, congress: Congress) -> tuple[int, list[int]]:
     under_way = Plan.objects.filter(near, subjects=SubjectKind.DEPUTY, state__in=(*IN_FORCE, PlanState.SENT_DOWN))
     plans = under_way.order_by().values_list("year")
     returns = OfficeReturn.objects.filter(congress=congress).order_by().values_list("year")
-    used = {year for (year,) in plans.union(returns)}
+    used = {year for (year,) in plans.union(returns).order_by()}
     latest = max((year for year in used if year <= this_year), default=this_year)
     year = year_asked(request) if "year" in request.GET else latest
     return year, sorted(used | {year, this_year, this_year - 1}, reverse=True)

@@ -260,7 +260,9 @@ class TermAccount:
         invited = DutyYear.objects.filter(mandate__term=self.term, invited__gt=0).order_by()
         untied = untied_results(self.term).order_by().values_list("plan__year", Value("untied"))  # likewise
         honours = Commendation.objects.filter(mandates__term=self.term).order_by().values_list("year", Value("band"))
-        return set(scores.union(bands, honours, rules, untied, invited.values_list("year", Value("attendance"))))
+        return set(
+            scores.union(bands, honours, rules, untied, invited.values_list("year", Value("attendance"))).order_by()
+        )
 
     @property
     def untied(self) -> list[tuple[Plan, str]]:

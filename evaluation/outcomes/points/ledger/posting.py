@@ -173,7 +173,7 @@ def follow_seats(change: SeatChange, **_kwargs: object) -> None:
     scores = YearScore.objects.filter(mandate__in=moved).order_by().values_list("year", "mandate")
     posted = Entry.objects.filter(mandate__in=moved).order_by().values_list("year", "mandate")
     by_year = defaultdict(list)
-    for year, mandate in scores.union(posted):
+    for year, mandate in scores.union(posted).order_by():
         if change.moves[mandate].touches_year(year):
             by_year[year].append(mandate)
     for year, mandates in by_year.items():

@@ -66,7 +66,7 @@ def _deputies_who(stations: Iterable[int], year: int) -> dict[tuple[int, str], s
         day__year=year, state=RecordState.VERIFIED, kind__in=line_of, mandate__stations__in=stations
     ).values_list("mandate__stations", "kind", "mandate")
     found: dict[tuple[int, str], set[int]] = defaultdict(set)
-    for station, kind, mandate in came.order_by().union(did.order_by()):
+    for station, kind, mandate in came.order_by().union(did.order_by()).order_by():
         found[station, line_of[kind]].add(mandate)
     return found
 

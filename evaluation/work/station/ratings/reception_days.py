@@ -43,7 +43,7 @@ def reception_days(stations: Iterable[int], year: int, which: Q | None = None) -
     rows = own.union(
         _at_stations(came, ids, TruncDate("activity__begins_at"), Concat("activity__title", "activity__place")),
         _at_stations(did, ids, F("day"), F("title")),
-    )
+    ).order_by()
     days: dict[int, list[ReceptionDay]] = defaultdict(list)
     shown = {(station, day) for station, day, state, *_rest in rows if state == _ELSEWHERE}
     for station, day, state, announced_on, _pk in rows:

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from html import escape
 from typing import Any
 
+from django.db.models.fields import BLANK_CHOICE_LABEL
 from django.forms import Select
 from django.forms.renderers import DjangoTemplates
 from django.forms.utils import flatatt
@@ -16,12 +17,12 @@ from django.utils.translation import gettext as _
 from documents.forms.stale_pages import TokenField
 
 Widget = Mapping[str, Any]  # as `forms.Widget.get_context` describes it
-EMPTY = "---------"  # Django's label of a choice that is not made yet
 
 
 def _option(option: Widget) -> str:
-    label = escape(str(option["label"]))
-    words = _("Choose an option") if label == EMPTY else label
+    label = str(option["label"])
+    is_blank = not option["value"] and label == str(BLANK_CHOICE_LABEL)  # Django has no Chinese for it
+    words = _("Choose an option") if is_blank else escape(label)
     return f'<option value="{escape(str(option["value"]))}"{" selected" * option["selected"]}>{words}</option>\n'
 
 

@@ -3,7 +3,6 @@
 from dataclasses import fields
 from datetime import timedelta
 from functools import cached_property
-from itertools import count
 from typing import Any
 
 from django.db.models import Model
@@ -57,7 +56,7 @@ class Cast:
     """`people`, and somebody in each role that they lack."""
 
     def __init__(self, people: People) -> None:
-        self.people, self.years = people, count(2026, -1)
+        self.people, self.years = people, iter(range(2026, 0, -1))
         self.lead_unit = factories.make_department(people.insider)
         self.supporting_unit = factories.make_department(people.insider, "财政局", "钱丰")
         self.keeper = join(make_user("zhanzhang", "詹章"), people.town, Role.KEEPER)

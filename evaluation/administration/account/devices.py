@@ -52,4 +52,4 @@ def _read(request: HttpRequest) -> tuple[str, list[str]]:
 
 
 def _digest(username: str) -> str:
-    return salted_hmac(SALT, username).hexdigest()[:16]
+    return salted_hmac(SALT, username, algorithm="sha1").hexdigest()[:16]  # as in the cookies that devices hold

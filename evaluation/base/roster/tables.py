@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
 
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
@@ -167,7 +167,7 @@ class UsersTable(Table):
         return self.names[record.pk]
 
     def render_username(self, record: User) -> str:
-        return record.username if record.is_active else f"{record.username} · {gettext('closed')}"
+        return record.username if record.is_active else f"{record.username} · {pgettext('an account', 'closed')}"
 
     def value_username(self, value: str) -> str:
         return value

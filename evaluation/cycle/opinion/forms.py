@@ -4,6 +4,7 @@ import re
 from typing import Any
 
 from django import forms
+from django.db.models.fields import BLANK_CHOICE_LABEL
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
@@ -73,7 +74,7 @@ class OpinionForm(forms.Form):
         # names alone: a county's thousand deputies need not be loaded whole to fill a list
         found = list(about.values_list("pk", "plan", subject_name()))
         names = [(pk, name) for pk, _plan, name in found]
-        self.fields["assessment"].choices = lambda: [("", "---------"), *names]  # type: ignore[attr-defined]
+        self.fields["assessment"].choices = lambda: [("", BLANK_CHOICE_LABEL), *names]  # type: ignore[attr-defined]
         here = {plan for _pk, plan, _name in found}
         named = {channel for plan in plans if plan.pk in here for channel in rules_of(plan).channels}
         self.fields["channel"].choices = [c for c in Channel.choices if c[0] in named and c[0] != Channel.WEB]  # type: ignore[attr-defined]

@@ -1,13 +1,14 @@
 """The list of choices: drawn at once, in the words of the house, and never as markup of somebody's name."""
 
 from django import forms
+from django.db.models.fields import BLANK_CHOICE_LABEL
 
 from config.web.renderers import UiRenderer
 
 
 class OpenTodo(forms.Form):
     one = forms.ChoiceField(
-        choices=[("", "---------"), ("1", "<b>唐小溪</b>"), ("第一组", [("2", "高思玉"), ("3", "夏青")])]
+        choices=[("", BLANK_CHOICE_LABEL), ("1", "<b>唐小溪</b>"), ("第一组", [("2", "高思玉"), ("3", "夏青")])]
     )
 
 

@@ -58,6 +58,6 @@ def test_items_are_not_read_during_their_days_of_grace(people: People, days_late
     about = make_assessment(make_plan(people.town, escalate_after_days=7), people.deputy_mandate)
     for days in (1, days_late):
         about.items.create(source="self", problem="走访偏少", state="under_way", due_on=localdate() - timedelta(days))
-    with patch.object(Item, "from_db", wraps=Item.from_db) as read:
+    with patch.object(Item, "__init__", autospec=True, side_effect=Item.__init__) as read:
         assert escalate_overdue() == escalated
     assert read.called == bool(escalated)

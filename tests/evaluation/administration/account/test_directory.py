@@ -32,7 +32,7 @@ class Provider(BaseHTTPRequestHandler):
         usual = {"iss": f"http://{self.headers['Host']}/city", "aud": "duty", "sub": "7", "iat": 0, "exp": 300}
         claims = {"nonce": self.nonce, **usual, **self.claims}
         claims |= {name: int(time.time()) + claims[name] for name in ("iat", "exp")}
-        token = jwt.encode(claims, KEY, algorithm="RS256")
+        token = jwt.encode(claims, jwt.Key.load(KEY, "RS256"), algorithm="RS256")
         self.answer({"id_token": token, "access_token": "open"})
 
     def do_GET(self) -> None:

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.db.models import Q
 
-from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.queries import plans
 from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.plan.states import Process
 from evaluation.outcomes.figures.county.account import account_of, note_sent
@@ -35,7 +35,7 @@ def take_in_returns(world: World) -> None:
 
 def _year(world: World) -> int:
     """Return the year of the latest meetings that have a result. In January a town may still report on December."""
-    heard = Plan.objects.filter(process=Process.CYCLE, assessments__result__isnull=False)
+    heard = plans().filter(process=Process.CYCLE, assessments__result__isnull=False)
     return heard.filter(Q(congress=world.congress) | Q(congress__parent=world.congress)).latest("year").year
 
 

@@ -10,6 +10,7 @@ from django.conf import LazySettings
 from playwright.sync_api import Locator
 from time_machine import TimeMachineFixture
 
+from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.states import ItemState
@@ -26,7 +27,7 @@ from workflows.jobs.run import run_due
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
-MOST_CLICKS = 150
+MOST_CLICKS = 130  # and one for each opinion: a voter's words are passed on only by the tick in their row
 FIGURES = (  # counted by hand from the story
     "柳人工〔2026〕1号",
     "区人大常委会：",
@@ -89,7 +90,7 @@ def test_a_year_from_an_empty_site_to_the_report_upward(desk: Opens, monkeypatch
     assert [words for words in FIGURES if words not in text] == [], text
     assert set(Item.objects.values_list("state", flat=True)) == {ItemState.CLOSED}
     assert Plan.objects.get().on_paper == {}, "no stage was skipped"
-    assert effort.clicks <= MOST_CLICKS, effort
+    assert effort.clicks <= MOST_CLICKS + Opinion.objects.count(), effort
 
 
 def main_of(clerk: Visitor) -> Locator:

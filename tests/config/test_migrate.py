@@ -5,6 +5,7 @@ import sqlite3
 import subprocess
 import sys
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -32,7 +33,7 @@ RETIRED_COLUMNS = {"opinion_opinion": "is_checked", "opinion_opiniontopic": "lis
 
 def made_of(data: Path) -> dict[str, set[str]]:
     """What each table, index and trigger says, in whatever order it says it."""
-    with sqlite3.connect(data / "db.sqlite3") as database:
+    with closing(sqlite3.connect(data / "db.sqlite3")) as database, database:
         found = database.execute("SELECT name, sql FROM sqlite_master WHERE sql IS NOT NULL").fetchall()
     return {name: set(_parts(sql.replace("bigint", "integer"))) for name, sql in found}
 

@@ -8,6 +8,7 @@ import subprocess
 import sys
 import tarfile
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 
 import psycopg
@@ -107,7 +108,7 @@ def target() -> Iterator[str]:
 @pytest.mark.once
 def test_a_laptop_comes_back_from_its_backup(laptop: Path, tmp_path: Path) -> None:
     comes_back(laptop, tmp_path)
-    with sqlite3.connect(tmp_path / "db.sqlite3") as database:
+    with closing(sqlite3.connect(tmp_path / "db.sqlite3")) as database, database:
         assert database.execute(COUNT).fetchone() == (1204,)
     database.close()
 

@@ -66,7 +66,7 @@ class Installation:
                 return session.execute(f"SELECT {columns} FROM {table}").fetchall()  # noqa: S608 - constants
         import sqlite3  # noqa: PLC0415
 
-        with sqlite3.connect(self.folder / "db.sqlite3", timeout=20) as session:
+        with closing(sqlite3.connect(self.folder / "db.sqlite3", timeout=20)) as session, session:
             return session.execute(f"SELECT {columns} FROM {table}").fetchall()  # noqa: S608 - constants
 
     def hold(self) -> None:

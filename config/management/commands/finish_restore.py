@@ -3,12 +3,13 @@
 import shutil
 from typing import Any
 
-from django.core.management import BaseCommand, call_command
+from django.core.management import call_command
 
 from config.backups import file as backup
 from config.backups.damage import set_aside
 from config.backups.restoring import waiting_folder
 from config.backups.routine import forget_requests
+from config.management.repairing import RepairingCommand
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.installation import damage, schema
 from evaluation.base.roster.models import Congress
@@ -19,7 +20,7 @@ NOT_EMPTY = "The uploaded backup was not restored: there is data here now. / 本
 RESTORED = "The backup is restored. / 备份已恢复。"
 
 
-class Command(BaseCommand):
+class Command(RepairingCommand):
     help = "Puts a backup that was chosen on a page in place. Only while the site is stopped."
 
     def handle(self, *_args: Any, **_options: Any) -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from django.conf import settings
-from django.core.management import BaseCommand, CommandError, call_command
+from django.core.management import CommandError, call_command
 from django.db import OperationalError, ProgrammingError, connection
 from django.db.migrations.loader import MigrationLoader
 from django.utils import translation
@@ -20,6 +20,7 @@ from config.backups import copies
 from config.backups.damage import find_damage
 from config.backups.transfer import tables
 from config.backups.working import remove_remains
+from config.management.repairing import RepairingCommand
 from config.serving.programs import Prepared, only_program
 from config.upgrading import refuse_unknown_data, trial_version
 from evaluation.base.core.installation import damage, demonstration
@@ -32,7 +33,7 @@ from workflows.management.terminal import terminal_language
 RUNS = "The site runs on this data, so it is prepared already. / 网站正在运行，无需再作准备。"
 
 
-class Command(BaseCommand):
+class Command(RepairingCommand):
     help = "Migrates the data and collects the static files, as serve does before it starts the site."
 
     def add_arguments(self, parser: ArgumentParser) -> None:

@@ -12,7 +12,7 @@ from typing import Any
 
 import pyrage
 from django.conf import settings
-from django.core.management import BaseCommand, CommandError, call_command
+from django.core.management import CommandError, call_command
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
@@ -23,6 +23,7 @@ from config.backups.damage import find_damage, set_aside
 from config.backups.keys import read_key
 from config.backups.routine import forget_requests
 from config.backups.working import remove_remains, working_folder
+from config.management.repairing import RepairingCommand
 from config.serving.programs import only_program
 from config.upgrading import refuse_unknown_data, unfinished_votes
 from evaluation.base.core.installation import schema
@@ -56,7 +57,7 @@ UNFINISHED = (
 )
 
 
-class Command(BaseCommand):
+class Command(RepairingCommand):
     help = "Restores a backup into an empty or damaged installation. Asks for the key that `back_up --new-key` showed."
 
     def add_arguments(self, parser: ArgumentParser) -> None:

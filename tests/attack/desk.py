@@ -9,13 +9,14 @@ from django.http import HttpRequest, HttpResponse
 from tests.voting.hall import PIN
 from tests.voting.installation import Vote, Web
 from voting.access import StaffAccess
-from voting.hooks import STAFF_ACCESS
+from voting.hooks import STAFF_ACCESS, VOCABULARY
 
 HEADERS = {"Content-Type": "application/x-www-form-urlencoded"}
 
 
 def staffed(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
     """Middleware: whoever asks is on the staff."""
+    VOCABULARY.clear()  # this database has no meetings
     STAFF_ACCESS.clear()
     STAFF_ACCESS.default = lambda _request, _poll: StaffAccess(may_operate=True)
     return get_response

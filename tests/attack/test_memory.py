@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from itertools import groupby
 from pathlib import Path
+from secrets import token_hex
 from types import SimpleNamespace
 from typing import Any
 from urllib.parse import urlencode
@@ -22,7 +23,7 @@ from tests.voting.hall import Hall
 from tests.voting.installation import TIMEOUT, Installation, Vote, Web, prepare
 from tests.voting.views.phones import form
 from voting import workers
-from voting.codes import new_tracker
+from voting.codes import KEY, new_tracker
 
 pytestmark = [pytest.mark.slow, pytest.mark.first]
 VOTERS = 8
@@ -152,5 +153,6 @@ def test_memory_ties_no_ballot_to_a_phone_and_forgets_what_the_server_sealed(ins
 def cast_without_script(web: Web, vote: Vote, ballot: dict[str, str], query: str = "") -> str:
     """Returns the letters of the slip, which arrive together with the marks."""
     typed = {"slip": ballot["slip"], "marks": "012", "trackers": ",".join(new_tracker() for _ in range(3))}
+    typed["once"] = token_hex(KEY)
     assert "<code>" in web.post(vote, urlencode(typed), FORM, query), "counted, with trackers"
     return ballot["slip"]

@@ -162,8 +162,9 @@ def test_the_proxy_leads_the_vote_to_its_own_program_and_keeps_nothing_of_it(
     assert ask("/sign-in/") == f"{pages} {host} http"
     assert ask("/say/secret-poll/", b"m") == ask("/look-up/?code=secret-poll") == f"{pages} {host} http"
     assert ask("/v/secret-poll/", b"m" * 300_000) == f"{vote} {host} http"
-    with pytest.raises(urllib.error.HTTPError):
+    with pytest.raises(urllib.error.HTTPError) as refused:
         ask("/v/secret-poll/", b"m" * 600_000)
+    refused.value.close()
     behind[1].shutdown()
     behind[1].socket.close()
     assert ask("/v/secret-poll/", b"m") == f"{pages} {host} http", "nobody notices that the vote's program starts anew"
@@ -233,8 +234,9 @@ def test_no_page_reaches_a_log_or_a_temporary_file_of_the_proxy(
         server.shutdown()
         server.socket.close()
     for path in paths(get_resolver()):
-        with pytest.raises(urllib.error.HTTPError, match="502"):
+        with pytest.raises(urllib.error.HTTPError, match="502") as refused:
             urllib.request.urlopen(proxy[0] + path, bytes(50_000), timeout=10)  # noqa: S310 - as above
+        refused.value.close()
     assert [log.name for log in tmp_path.glob("*.log") if "POST" in log.read_text("utf-8")] == []
     assert [folder.name for folder in folders if folder.stat().st_mtime] == []
 

@@ -11,6 +11,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from evaluation.base.core.models import Todo
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.papers.year import presidium_report
@@ -20,6 +21,7 @@ from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.actions.deciding import decide_problem
 from evaluation.cycle.rectification.actions.items import end_item, finish_item, hand_in_item, plan_item, sign_off_item
 from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items
+from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.overview import by_year
 from evaluation.cycle.rectification.problems.account import account_of
 from evaluation.cycle.result.letters import letters_of
@@ -179,7 +181,13 @@ def check_what_is_open(clerk, by, problems):
 
     still_open = sorted(thing.wording for thing in problems if thing.end in STILL_OPEN)
     assert listed("open") == still_open
-    assert listed("overdue") == sorted(thing.wording for thing in problems if thing.end == "late")
+    late_plans = Todo.objects.filter(kind="rectification.plan_items", due_on__lt=timezone.localdate())
+    of_late_plans = Item.objects.filter(assessment__in=late_plans.values("subject_id"))
+    unplanned = set(of_late_plans.values_list("problem", flat=True))
+    late = [
+        thing for thing in problems if thing.end == "late" or (thing.end == "listed" and thing.wording in unplanned)
+    ]
+    assert listed("overdue") == sorted(thing.wording for thing in late)
     assert sum(year.counts.still_open for year in by_year(by)) == len(still_open)
     assert sorted(row[2] for row in TermChange(by).sheet()[1] if row[1] == "整改") == still_open
 

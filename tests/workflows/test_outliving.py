@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 from django.core.management.sql import emit_post_migrate_signal
+from django.db.migrations import Migration
 from django.utils import timezone
 
 from evaluation.base.core.models import Todo
@@ -115,7 +116,7 @@ def test_an_upgrade_gives_a_finished_year_its_to_dos(people):
     with_item.items.create(problem="走访偏少", source="self", state="under_way")
     Plan.objects.update(state="finished")
     Todo.objects.all().delete()
-    emit_post_migrate_signal(0, False, "default", plan=[("a migration", False)])  # noqa: FBT003
+    emit_post_migrate_signal(0, False, "default", plan=[(Migration("a migration", "plan"), False)])  # noqa: FBT003
     assert set(Todo.objects.values_list("kind", "subject_id")) == {
         ("rectification.carry_out", with_item.pk),
         ("rectification.list_problems", poor.pk),

@@ -337,7 +337,8 @@ def test_a_place_that_cannot_be_used_is_refused(tmp_path, data, clerk, people, s
         "stick": "找不到",
         tmp_path / "none": "找不到",
         data: "随数据一起丢失",
-        "/" + "长" * 150: "无法写入",
+        "/" + "长" * 150: "找不到",
+        "/proc": "无法写入",
     }
     for folder, words in refusals.items():
         answer = clerk().post(reverse("second_place"), {"folder": folder})

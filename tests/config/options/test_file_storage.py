@@ -66,8 +66,9 @@ def test_a_file_leaves_the_storage_only_through_its_page(
     page = f"/bundles/{sealed.pk}/"
     assert b"".join(signed_in(people.insider).get(page)) == b"PK"
     assert signed_in(people.strange_deputy).get(page).status_code == 404
-    with pytest.raises(urllib.error.HTTPError, match="403"):
+    with pytest.raises(urllib.error.HTTPError, match="403") as refused:
         urllib.request.urlopen(f"http://127.0.0.1:{server.port}/archive/{sealed.file.name}")
+    refused.value.close()
 
 
 @pytest.mark.django_db

@@ -31,7 +31,7 @@ def ticks_all(county):
 
 
 def record(county, name, kind, year, **facts):
-    on = date(year, 1, 20)
+    on = min(date(year, 1, 20), day(0))
     month, _new = Month.objects.get_or_create(congress=county.plan.congress, first_day=on.replace(day=1))
     mandate = county.plan.assessments.get(mandate__deputy__name=name).mandate
     Record.objects.create(

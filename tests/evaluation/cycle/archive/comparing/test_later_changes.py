@@ -88,7 +88,7 @@ def test_a_letter_signed_before_its_meeting_or_its_draft_is_questioned(about, cl
         "signed_by": "尚书远",
         "signed_on": days_ago(signed),
     }
-    typed |= {"printed_on": days_ago(0), "code": "青人发", "year": days_ago(0).year, "number": 1}
+    typed |= {"printed_on": days_ago(0), "code": "青人发", "year": days_ago(signed).year, "number": 1}
     page = clerk.post(address, typed)
     assert page.text.count('name="confirmed"') == doubts
     if doubts:

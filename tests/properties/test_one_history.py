@@ -13,6 +13,7 @@ from evaluation.base.roster.seats.reported import reported_years
 from evaluation.cycle.plan.selection.proposal import proposal
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
+from evaluation.outcomes.appraisal.marks import Marks, counted_reports
 from evaluation.outcomes.points.ledger.posting import count_year
 from evaluation.outcomes.points.models import YearScore
 from tests.evaluation.cycle.result.sheets import signed_sheet
@@ -117,3 +118,10 @@ def test_meetings_and_an_import_give_the_same_history(people, signed_in, scale, 
     covered = {(seat, year) for seat, years in held["coverage"].items() for year in years}
     assert covered == {(seats[report.name], report.day.year) for report in reports}
     assert covered <= {(seat, year) for seat, year, points in held["points"] if points}
+
+
+@pytest.mark.parametrize(("scale", "cells", "mark"), [(SCALES[0], ",15,15", 30), (SCALES[1], ",30,,", 80)])
+def test_a_grade_that_nobody_gave_in_a_whole_list_stays_in_its_scale(people, signed_in, scale, cells, mark):
+    send(signed_in(people.insider), f"年度,姓名,{','.join(scale)}\n2025,唐小溪,{cells}")
+    [report] = counted_reports(2025, people.term.mandates.all())
+    assert Marks(people.town.pk, 2025).of(report) == mark

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from documents.grades import ranking_of
+from documents.grades import RANKINGS, ranking_of
 from evaluation.base.roster.models import Mandate, PriorReport
 from evaluation.base.roster.seats.reported import ABSTAINED, INVALID
 from evaluation.base.table_reader.records import Record
@@ -59,4 +59,12 @@ def _all_votes(record: Record, stored: PriorReport | None) -> list[list[object]]
     stated, before = _stated_votes(record), dict(stored.votes if stored else ())
     kept = {grade for grade in before if field_of_grade(grade) in record.values}
     earlier = {grade: count for grade, count in before.items() if grade in kept or grade in stated} if kept else {}
-    return [[grade, count] for grade, count in (earlier | stated).items()]
+    return [[grade, count] for grade, count in _with_noughts(earlier | stated, record).items()]
+
+
+def _with_noughts(votes: dict[str, int], record: Record) -> dict[str, int]:
+    """Add the grades of the row's scale whose cells are empty. What a vote is worth depends on the whole scale."""
+    given = {grade for grade, count in votes.items() if count} - {ABSTAINED, INVALID}
+    headed = ([grade for grade in ranking if field_of_grade(grade) in record.columns] for ranking in RANKINGS)
+    scale = max((grades for grades in headed if given <= {*grades}), key=len, default=[])
+    return dict.fromkeys(scale, 0) | votes if given and {*scale} - {*votes} else votes

@@ -4,8 +4,8 @@ On Linux granian gives each worker a socket of its own. A worker that is replace
 and nobody listens while its successor is still loading. With the one socket that granian uses on every other system,
 such requests wait for the next worker.
 
-Each connection is an open file, and many systems start a program with room for 1,024. The limit is raised. Where the
-system allows too few, fewer connections are accepted, so that the database and the pages' files still open.
+Each connection is an open file, and many systems start a program with room for 1,024. granian accepts every
+connection, so the limit is raised as far as the system allows: the database and the pages' files must still open.
 """
 
 import socket
@@ -16,7 +16,7 @@ from granian.server import MPServer
 
 from documents.portable import allow_open_files
 
-_OTHER_FILES = 256  # that a worker has open besides its connections
+_MOST_FILES = 2**20  # Linux allows no more by default
 
 
 class OneSocket(MPServer):
@@ -24,11 +24,6 @@ class OneSocket(MPServer):
     _shd: Any
     _sfd: Any
     _sso: Any
-
-    def __init__(self, *args: Any, **options: Any) -> None:
-        super().__init__(*args, **options)
-        allowed = allow_open_files(self.backpressure + _OTHER_FILES)
-        self.backpressure = max(allowed - _OTHER_FILES, min(self.backpressure, allowed // 2))
 
     def _init_shared_socket(self) -> None:
         super()._init_shared_socket()  # type: ignore[no-untyped-call]
@@ -40,5 +35,6 @@ class OneSocket(MPServer):
 
 
 if __name__ == "__main__":
+    allow_open_files(_MOST_FILES)
     cli.Server = OneSocket  # type: ignore[attr-defined]
     cli.entrypoint()  # type: ignore[no-untyped-call]

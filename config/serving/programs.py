@@ -16,7 +16,7 @@ from documents.portable import UNIX, locked
 PYTHON = (sys.executable, "-X", "utf8")
 CELERY = (*PYTHON, "-m", "celery", "--quiet", "-A")
 THREADS = 16  # of all processes of the web server together
-# open at once, idle ones too: a phone keeps up to six for half a minute after it has loaded the ballot
+# that may wait to be accepted or answered: a phone opens up to six to load the ballot
 CONNECTIONS = 4096
 
 

@@ -49,6 +49,11 @@ def processes_of(group: int) -> set[Path]:
     return found
 
 
+def is_worker(process: Path) -> bool:
+    """Not granian itself, nor the resource tracker of `multiprocessing`. Their memory is searched all the same."""
+    return b"spawn_main" in (process / "cmdline").read_bytes()
+
+
 def found_in_memory(group: int, words: list[str]) -> set[str]:
     """Which of these words stand in the memory of any process of this group."""
     pattern = re.compile("|".join(map(re.escape, words)).encode())
@@ -138,7 +143,8 @@ def test_memory_ties_no_ballot_to_a_phone_and_forgets_what_the_server_sealed(ins
         # holds on to one with half a request
         with socket.create_connection(("127.0.0.1", web.port)) as slow:
             slow.sendall(b"POST /v/ HTTP/1.1\r\nHost: hall\r\nContent-Length: 9\r\n\r\nhalf")
-            workers_of_the_vote = processes_of(group) - {Path("/proc", str(group))}
+            workers_of_the_vote = set(filter(is_worker, processes_of(group)))
+            assert workers_of_the_vote
             installation.run("finish", vote.code)
             deadline = time.monotonic() + TIMEOUT
             while (left := workers_of_the_vote & processes_of(group)) and time.monotonic() < deadline:

@@ -10,14 +10,14 @@ from http.client import HTTPConnection
 
 import pytest
 
-from config.serving.programs import Web
+from config.serving.programs import CONNECTIONS, Web
 from documents.portable import allow_open_files
 from tests.once import ROOT
 from tests.throwaway import free_port, wait_until_answers
 from tests.tools import is_strict
 
 pytestmark = pytest.mark.slow
-HELD = 4000
+HELD = CONNECTIONS + 1000
 BEFORE_IDLE_ONES_END = 25  # seconds; after 30 granian closes them, and anybody would get in
 OPENS_A_FILE = """
 def application(environ, start):
@@ -52,19 +52,10 @@ def page(connection):
     return connection.getresponse().read()
 
 
-def test_4000_connections_are_open_at_once(tmp_path):
+def test_files_still_open_beside_more_connections_than_expected(tmp_path):
     if (allowed := allow_open_files(2 * HELD)) < 2 * HELD:
         (pytest.fail if is_strict() else pytest.skip)(f"This system allows only {allowed} open files (ulimit -Hn).")
     with serving(tmp_path, (1024, allowed)) as connect:
         phones = [connect() for _ in range(HELD)]
         assert {page(phone) for phone in phones} == {b"here"}
         assert page(phones[0]) == b"here", "the first was not kept open"
-
-
-def test_where_the_system_allows_few_files_connections_leave_room_for_them(tmp_path):
-    with serving(tmp_path, (300, 300)) as connect:
-        first = connect()
-        page(first)
-        for _ in range(400):
-            connect().connect()
-        assert {page(first) for _ in range(50)} == {b"here"}

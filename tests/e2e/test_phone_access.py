@@ -18,6 +18,11 @@ def _laptop(settings, monkeypatch, tmp_path):
     as_a_laptop(settings, monkeypatch, tmp_path)
 
 
+def test_a_page_with_codes_links_to_the_opening(people, signed_in):
+    page = signed_in(people.insider).get("/cards/make/", HTTP_HOST="localhost")
+    assert "/settings/phones/?purpose=cards" in page.text
+
+
 @pytest.mark.e2e
 @pytest.mark.parametrize("screen", ["desk", "phone"])
 def test_the_page_of_the_cards_leads_to_the_opening_and_back(request, people, screen):

@@ -252,16 +252,19 @@ def follows_up(clerk: Visitor, plan: Plan) -> None:
     by = system_membership(plan.congress)
     first = plan.assessments.order_by("order")[0]
     clerk.opens(reverse("list_of_items", args=[first.code])).sees(ENOUGH)
-    clerk.page.get_by_label(ENOUGH).check()
-    clerk.presses("列入清单")
+    clerk.presses("确定处理意见")
+    clerk.page.locator("tbody").filter(has_text=ENOUGH).locator("input[name$=-listed]").check()
+    clerk.presses("保存").sees("已保存")
     item = Item.objects.get()
     due_on = date.today() + timedelta(days=20)  # noqa: DTZ011 - likewise
     item = plan_item(
         item=item, measure="每月走访两户。", responsible="沈清和", due_on=due_on, lock_version=item.lock_version, by=by
     )
     hand_in_item(item=item, text="已走访八户。", by=by)
-    clerk.opens("/").presses("登记整改进展").presses(ENOUGH)
-    clerk.writes("说明", "走访记录齐全。").presses("同意销号").sees("已销号")
+    clerk.opens(reverse("progress_sheet", args=[plan.code])).chooses("状态", "已销号").presses("保存").sees(
+        "进展已记录"
+    )
+    assert Item.objects.get().state == "closed"
     clerk.opens(reverse("list_of_items", args=[first.code])).sees_not("办结本年清单")  # the scheme asks for none
 
 

@@ -26,6 +26,7 @@ def test_the_clerk_is_led_from_the_to_do_to_a_decision(settings, tmp_path, peopl
     issue(people.insider)
     code, key = meeting.plan.code, f"result_sheet-{meeting.code}"
     sheet = download(client, code, key)
+    download(client, code, f"meeting_record-{meeting.code}")
     correct(client, meeting, 9)
 
     clerk = (desk if size == "desk" else phone)(people.insider)

@@ -122,6 +122,11 @@ class Cycle:
         return update(make_deputy(self.people.town, self.term, "离任者"), ended_on=self.today)
 
     @cached_property
+    def mandate_that_ends_before_it_begins(self) -> roster.Mandate:
+        seat = make_deputy(self.people.town, self.term, "误录者")
+        return update(seat, started_on=self.today, ended_on=self.today - timedelta(days=1))
+
+    @cached_property
     def user(self) -> roster.User:
         return self.people.deputy.user
 

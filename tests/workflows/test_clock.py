@@ -167,3 +167,12 @@ def test_waking_from_sleep_raises_no_alarm(monkeypatch: pytest.MonkeyPatch) -> N
             computer.shift(30)
             watch.tick()
         assert alarms() == {"sweep", "delays"}, "awake, and nothing happens"
+
+
+@pytest.mark.django_db
+def test_work_that_a_server_two_minutes_ahead_has_done_stays_done() -> None:
+    ahead = timezone.now() + timedelta(minutes=2)
+    LastRun.objects.update_or_create(name="sweep", defaults={"at": ahead})
+    Job.objects.create(kind="log.seal", key="today", state=Job.State.DONE, finished_at=ahead)
+    sweeper.sweep(lambda _job: None)
+    assert Job.objects.filter(key="today", state=Job.State.DONE).exists()

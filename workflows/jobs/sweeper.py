@@ -12,7 +12,7 @@ from django.db.models import Q
 from django.db.models.functions import Now
 from django.utils import timezone
 
-from evaluation.base.core.installation.clock import SWEEP, follow_clock, read_clock
+from evaluation.base.core.installation.clock import SMALL_CORRECTION, SWEEP, follow_clock, read_clock
 from evaluation.base.core.models import Job, LastRun
 from workflows.jobs import claim
 from workflows.jobs.registry import BULK, OUTGOING, Style, find, kinds
@@ -69,7 +69,8 @@ def follow_clock_set_back() -> None:
         not_held = claim.not_held(replace(read_clock(), now=before.at))
         not_held.filter(were_due, state=Job.State.WAITING, due_at__gt=now).update(due_at=now)
         Job.objects.filter(state=Job.State.CLAIMED, claimed_at__gt=Now()).update(claimed_at=Now())
-        Job.objects.filter(congress=None, state=Job.State.DONE, finished_at__gt=now).delete()
+        if before.at > now + SMALL_CORRECTION:  # not merely another server's clock
+            Job.objects.filter(congress=None, state=Job.State.DONE, finished_at__gt=now).delete()
 
 
 def release_abandoned() -> int:

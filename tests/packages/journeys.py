@@ -51,7 +51,7 @@ def vote(computer, office):
     """Returns the meeting's path."""
     meeting, read_out, book = clerk.hold_a_vote(office)
     assert verify(book) == []
-    assert f"柳承安“优秀”{clerk.VOTERS}票" in read_out
+    assert f"柳承安代表：“优秀”{clerk.VOTERS}票" in read_out
     computer.done("a vote of six is counted, and its ballot book is valid")
     return meeting
 

@@ -103,7 +103,7 @@ def hold_a_vote(clerk):
             while slips:
                 cast(Visitor(clerk.site), vote, slips.pop())
             clerk.opens(f"/meetings/{meeting}/run/")
-        read_out += "".join(clerk.page.xpath("//div[@class='script']//text()"))
+        read_out += "".join(clerk.page.xpath("//*[contains(@class, 'script')]//text()"))
         do_step(clerk)
     raise AssertionError(clerk.words)
 

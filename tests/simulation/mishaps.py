@@ -36,11 +36,19 @@ def _mishap(desk):
 def before_a_form(desk, person, page):
     """Return the page at which a detour ends: before the results go out, what was said in the hall is entered."""
     address = page.link("录入会上评议")
-    if page.route == "telling_sheet" and address and all(turn.votes for turn in desk.year.rated) and desk.once("hall"):
+    if page.route == "telling_sheet" and address and _has_remarks_to_enter(desk) and desk.once("hall"):
         return desk.save(person, person.opens(address))
     if page.route == "report_upward" and desk.story.rectification == "no" and desk.once("problems"):
         _try_to_list_a_problem(desk, desk.year.rated[0])
     return None
+
+
+def _has_remarks_to_enter(desk):
+    """All votes are counted, and something that was said in the hall has not come in by another page."""
+    rated = desk.year.rated
+    said = {remark.text for turn in rated for remark in desk.office.said_about(turn, "hall")}
+    known = {remark.text for turn in rated for remark in turn.remarks}
+    return all(turn.votes for turn in rated) and bool(said - known)
 
 
 def after_the_year(desk):

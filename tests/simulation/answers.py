@@ -267,7 +267,7 @@ def _tally(desk, person, page):
 # -- what follows
 
 
-@answers(r"row\d+-text", "telling_sheet")
+@answers(r"row\d+-(text|told)", "telling_sheet")  # the row of a further letter has only the tick
 def _feedback(desk, person, page):
     expect(
         desk.story.objections != "no" or not page.fields("reply"), "a reply is asked for that the scheme does not want"

@@ -283,10 +283,10 @@ def _feedback(desk, person, page):
 def _measures(desk, person, page):
     page.offer("day", desk.year.day("measures"))
     for name in page.fields(r"row.*-measure"):
-        tick = re.sub("measure$", "listed", name)
-        is_problem = any(each.is_problem and each.text in page.row_of(name) for each in desk.office.remarks)
+        tick, words = re.sub("measure$", "listed", name), page.row_of(name)
+        is_problem = any(each.is_problem and each.text in words for each in desk.office.remarks)
         if is_problem or page[tick] or not page.controls(tick):
-            problem = _problem_in(desk, page.row_of(name))
+            problem = _problem_in(desk, words)
             page.offer(tick, "on")  # nothing is proposed once the list has been begun
             page.fill(name, problem.measure)
             yield note(problem, has_measure=True)

@@ -89,13 +89,16 @@ class Desk:
 
     def play(self):
         for _year in range(2):
-            self.office.begin_year()
-            self.wait_until(self.year.day("plan"))
-            self.turns, self.year_address, self.compared, self.seen = {}, None, None, Counter()
-            self._publish()
-            self._see_the_year_through()
+            self.play_year()
             checks.at_the_years_end(self)
             mishaps.after_the_year(self)
+
+    def play_year(self):
+        self.office.begin_year()
+        self.wait_until(self.year.day("plan"))
+        self.turns, self.year_address, self.compared, self.seen = {}, None, None, Counter()
+        self._publish()
+        self._see_the_year_through()
 
     def save(self, person, page, notes=None):
         """Fill in the page's form and save it. Where it names a field as missing, fill that in and try once more."""

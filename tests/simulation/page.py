@@ -97,8 +97,11 @@ class Page(Tab):
     def fields(self, pattern=".*"):
         """Return the names of the shown fields that match."""
         controls = [] if self.form is None else self.controls()
-        names = (control.get("name") for control in controls if re.fullmatch(pattern, control.get("name")))
-        return [name for name in dict.fromkeys(names) if any(map(is_shown, self.controls(name)))]
+        matching = (control for control in controls if re.fullmatch(pattern, control.get("name")))
+        return list(dict.fromkeys(control.get("name") for control in matching if is_shown(control)))
+
+    def shows(self, name):
+        return self.form is not None and any(map(is_shown, self.controls(name)))
 
     def controls(self, name=""):
         if not name:
@@ -106,12 +109,12 @@ class Page(Tab):
         return self.form.xpath(".//*[@name=$name][not(self::button or @disabled or @type='file')]", name=name)
 
     def fill(self, name, *values):
-        expect(self.fields(re.escape(name)), f"{self.route} does not show a field that the work needs", name)
+        expect(self.shows(name), f"{self.route} does not show a field that the work needs", name)
         return self.enter(name, *map(str, values))
 
     def offer(self, name, *values):
         """Fill in a field if it is shown."""
-        if self.fields(re.escape(name)):
+        if self.shows(name):
             self.enter(name, *map(str, values))
 
     def choices(self, name):
@@ -132,8 +135,8 @@ class Page(Tab):
     def new_row(self):
         """Return the prefix of an empty row of the sheet, and add one as the page's script does if there is none."""
         names = self.fields(r"new\d+-about")
-        empty = [name for name in names if self[name] == [""]]
-        if empty:
+        last_typed = next((place for place in reversed(range(len(names))) if self[names[place]] != [""]), -1)
+        if empty := names[last_typed + 1 :]:
             return empty[0].removesuffix("about")
         expect(self.blank_row is not None, f"{self.route} takes no new row")
         row = deepcopy(self.blank_row)

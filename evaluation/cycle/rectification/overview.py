@@ -1,12 +1,11 @@
 """Rectification at a glance: by year, by group and by lower congress, as a table and a chart."""
 
-from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import QuerySet
+from django.db.models import Count, Q, QuerySet, Value
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils import timezone
@@ -16,7 +15,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from django.views.decorators.http import require_safe
 
 from documents.statements.problems import ProblemCounts, total_of
-from evaluation.base.core.tables import Column, NumberColumn, Table, number_of, render_list
+from evaluation.base.core.tables import Column, NumberColumn, Table, render_list
 from evaluation.base.core.views import only_for, year_asked
 from evaluation.base.roster.lower_offices import WORKS_HERE
 from evaluation.base.roster.models import Congress, Membership
@@ -26,10 +25,11 @@ from evaluation.cycle.opinion.queries import problems_put_off
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.problems.account import accounts_of, counts_of
+from evaluation.cycle.rectification.problems.sums import counts_by
 from evaluation.cycle.rectification.queries import (
     DUE_WITHIN,
     FOLLOWED,
+    OPEN,
     lists_visible_to,
     open_earlier_problems,
     standings,
@@ -56,26 +56,18 @@ class Standing:
 
 
 def standings_by(lists: QuerySet[Assessment], path: str, *, label: str = "") -> dict[Any, Standing]:
-    """By the value at `path` of these assessments, in their order. Seven queries, however many there are.
+    """By the value at `path` of these assessments. The number of queries does not depend on how many they are.
 
-    `label` is the path of the value's name, if it is to have one.
+    `label` is the path of the value's name, if it is to have one. Named values keep the order of the assessments.
     """
-    accounts, shown = accounts_of(lists), standings(timezone.localdate())
-    dated = {name: number_of(Item.objects.filter(shown[name]), "assessment") for name in ("due", "overdue")}
-    subjects: dict[Any, list[dict[str, Any]]] = defaultdict(list)
-    for subject in lists.values("pk", path, *filter(None, [label]), **dated):
-        subjects[subject[path]].append(subject)
-    listed = {item.pk for account in accounts.values() for item in account.items}
-    return {
-        value: Standing(
-            rows[0].get(label) or "",
-            counts_of(accounts[row["pk"]] for row in rows),
-            due=sum(row["due"] for row in rows),
-            overdue=sum(row["overdue"] for row in rows),
-            repeated=sum(item.came_from_id in listed for row in rows for item in accounts[row["pk"]].items),
-        )
-        for value, rows in subjects.items()
-    }
+    counts, shown = counts_by(lists, path), standings(timezone.localdate())
+    items = Item.objects.filter(assessment__in=lists.order_by()).order_by()
+    wanted = {"due": shown["due"], "overdue": shown["overdue"], "repeated": Q(came_from__in=items)}
+    counted = {name: Count("pk", filter=condition) for name, condition in wanted.items()}
+    key = f"assessment__{path}"
+    figures = {row.pop(key): row for row in items.filter(OPEN | ~Q(came_from=None)).values(key).annotate(**counted)}
+    names = lists.values_list(path, label) if label else lists.order_by().values_list(path, Value(""))
+    return {value: Standing(name or "", counts[value], **figures.get(value, {})) for value, name in names.distinct()}
 
 
 def _named(standing: Standing, label: object, **asked: object) -> Standing:

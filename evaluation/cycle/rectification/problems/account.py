@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from django.db.models import QuerySet
 
@@ -15,6 +16,26 @@ from evaluation.cycle.rectification.queries import with_disputes
 from evaluation.cycle.rectification.states import DONE, ItemState, Outcome
 
 SETTLED: dict[str, str] = {ItemState.CLOSED: "solved", ItemState.CARRIED_OVER: "carried", ItemState.ENDED: "ended"}
+
+
+class ItemStatus(NamedTuple):
+    """The fields of an item that decide under which figure it counts."""
+
+    state: str
+    is_disputed: bool
+    awaits_ruling: bool
+
+
+def counts_from(items: Counter[ItemStatus], outcomes: Counter[str], undecided: int) -> ProblemCounts:
+    """Return the counts for so many items of each status, decisions of each outcome and undecided problems."""
+    figures: Counter[str] = Counter()
+    for status, count in items.items():
+        figures["disputed" if status.is_disputed else SETTLED.get(status.state, "still_open")] += count
+        if status.is_disputed and not status.awaits_ruling:
+            figures["upheld"] += count
+    return ProblemCounts(
+        **figures, merged=outcomes[Outcome.MERGED], not_taken_up=outcomes[Outcome.NOT_TAKEN_UP], undecided=undecided
+    )
 
 
 @dataclass(slots=True)
@@ -71,18 +92,8 @@ class Account:
 
     @property
     def counts(self) -> ProblemCounts:
-        disputed = [item for item in self.items if item.is_disputed]
-        states = Counter(
-            "still_open" if item.is_open else SETTLED[item.state] for item in self.items if not item.is_disputed
-        )
-        return ProblemCounts(
-            **states,
-            disputed=len(disputed),
-            upheld=sum(not item.awaits_ruling for item in disputed),
-            merged=sum(decision.outcome == Outcome.MERGED for decision in self.decisions),
-            not_taken_up=len(self.not_taken_up),
-            undecided=len(self.undecided),
-        )
+        statuses = Counter(ItemStatus(item.state, item.is_disputed, item.awaits_ruling) for item in self.items)
+        return counts_from(statuses, Counter(decision.outcome for decision in self.decisions), len(self.undecided))
 
 
 def accounts_of(assessments: Iterable[Assessment], reader: Membership | None = None) -> dict[int, Account]:

@@ -21,8 +21,8 @@ from evaluation.cycle.plan.states import Participation, Stage
 from evaluation.cycle.plan.steps import with_step
 from evaluation.cycle.plan.subjects import subject_name, subject_order
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.problems.account import accounts_of
 from evaluation.cycle.rectification.problems.courses import first_years
+from evaluation.cycle.rectification.problems.sums import undecided_by
 from evaluation.cycle.rectification.queries import (
     FOLLOWED,
     OUTSTANDING,
@@ -71,7 +71,7 @@ class TermChange:
         followed |= Q(participation=Participation.WITHDRAWN)
         lists = lists_visible_to(self.by).filter(followed, decidable.holds, plan__state__in=FOLLOWED)
         lists = lists.exclude(plan__on_paper__has_key=Stage.RECTIFICATION.value)
-        counts = {pk: count for pk, account in accounts_of(lists).items() if (count := len(account.undecided))}
+        counts = undecided_by(lists, "pk")
         named = lists.filter(pk__in=counts).order_by(subject_order(), "pk")
         return [(name, year, counts[pk]) for pk, name, year in named.values_list("pk", subject_name(), "plan__year")]
 

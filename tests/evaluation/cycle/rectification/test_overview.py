@@ -14,15 +14,18 @@ from django.utils import timezone
 from PIL import Image
 
 from documents.statements.problems import ProblemCounts
+from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.rectification.actions.alerts import confirm_resolved
+from evaluation.cycle.rectification.actions.deciding import decide_problem
 from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.overview import Standing, chart_of
+from evaluation.cycle.rectification.overview import Standing, by_year, chart_of
 from evaluation.outcomes.figures.statistics import all_parts
 from tests.bench.budgets import PAGE_QUERIES
 from tests.evaluation.cycle.rectification.five import (
     CLINIC,
     CODES,
+    EXIT,
     LAMPS,
     ROAD,
     WATER,
@@ -33,6 +36,7 @@ from tests.evaluation.cycle.rectification.five import (
     solved,
 )
 from tests.factories import make_assessment
+from tests.loading import rows_loaded
 from tests.people import sign_in
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
@@ -61,6 +65,27 @@ def test_each_number_leads_to_that_many_items(mixed, people, way):
         assert len(office.get(unescape(address)).context["table"].rows) == int(number)
     assert page.context["drawn"]["rows"][0][1] == [1, 1, 1, 1, 1]
     assert office.get(OVERVIEW, {"by": way, "format": "xlsx"})["Content-Type"].endswith("sheet")
+
+
+def test_a_year_whose_problems_are_all_decided_is_summed_without_loading_one(assessment, people):
+    five, by = raise_five(assessment), people.insider
+    topic = assessment.topics.create(title="出行不便")
+    Opinion.objects.filter(pk__in=[five[ROAD].pk, five[EXIT].pk]).update(topic=topic)
+    solved(Opinion.objects.get(pk=five[ROAD].pk), by)
+    for text in (LAMPS, CLINIC):
+        planned(listed(five[text], by), by)
+    decide_problem(assessment=assessment, raised=five[WATER], problem=WATER, reason="查无此事", by=by)
+    with rows_loaded() as loaded:
+        (year,) = by_year(by)
+    assert (loaded[Item], loaded[Opinion]) == (0, 0)
+    assert year.counts == ProblemCounts(solved=1, still_open=2, not_taken_up=1)
+
+
+def test_an_opinion_in_the_words_of_a_listed_one_is_not_undecided(assessment, people):
+    five = raise_five(assessment)
+    Opinion.objects.filter(pk=five[LAMPS].pk).update(text=ROAD)
+    listed(five[ROAD], people.insider)
+    assert by_year(people.insider)[0].counts == ProblemCounts(still_open=1, undecided=3)
 
 
 def test_a_superior_sees_figures_and_no_words(mixed, assessment, people):

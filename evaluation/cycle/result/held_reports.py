@@ -1,24 +1,36 @@
 """The reports that were held here, as a source of a deputy's history (`roster/seats/reported.py`)."""
 
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from typing import Any
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models import F, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.db.models.lookups import IsNull
 
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.seats.reported import Origin, Outcome, Report, ReportSource
+from evaluation.base.roster.seats.reported import Origin, Outcome, Report, ReportSource, Votes
 from evaluation.cycle.meeting.models import AgendaItem
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.papers.days import day_of
 from evaluation.cycle.plan.queries import has_reported
 from evaluation.cycle.plan.states import Participation, PlanState
-from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.models import GradeCount, Result
 from evaluation.cycle.result.queries import visible_to
 
-_LONG_TEXTS = ("result__rule_text", "result__warnings", "result__feedback_text")
+# What the readers of a history ask of a result. A term's table holds hundreds.
+_OF_RESULT = (
+    "grade",
+    "standing_json",
+    "due",
+    "present",
+    "valid",
+    "abstained",
+    "invalid_rows",
+    "notified_at",
+    "tally__times_typed",
+)
 
 
 def held_reports() -> QuerySet[Any]:
@@ -43,9 +55,12 @@ def _read(rows: QuerySet[Any], reader: Membership | None) -> Iterator[Report]:
         deputy_id=F("mandate__deputy"),
         heard_at=Coalesce("result__tally__meeting__starts_at", Subquery(last_held)),
         first_heard_at=Coalesce(Subquery(meetings.order_by("meeting__starts_at")[:1]), "result__made_at"),
-        is_readable=Exists(visible_to(reader).filter(assessment=OuterRef("pk"))) if reader else Value(value=True),
+        readable_id=_readable_result(reader) if reader else F("result"),
     )
-    for about in rows.select_related("result__tally").defer(*_LONG_TEXTS).prefetch_related("result__grades"):
+    columns = "code", "plan", "mandate", *(f"result__{name}" for name in _OF_RESULT)
+    reported = list(rows.select_related("result__tally").only(*columns))
+    votes = _votes_of([about.readable_id for about in reported if about.readable_id])
+    for about in reported:
         result = getattr(about, "result", None)
         yield Report(
             origin=Origin.HELD,
@@ -56,14 +71,26 @@ def _read(rows: QuerySet[Any], reader: Membership | None) -> Iterator[Report]:
             day=day_of(about.heard_at),
             first_day=day_of(about.first_heard_at),
             is_rated=result is not None,
-            outcome=_outcome(result) if result and about.is_readable else None,
+            outcome=_outcome(result, tuple(votes[result.pk])) if result and about.readable_id else None,
         )
 
 
-def _outcome(result: Result) -> Outcome:
+def _readable_result(reader: Membership) -> Subquery:
+    """Not `Exists`, for which PostgreSQL would first find all results that the reader may see."""
+    return Subquery(visible_to(reader).filter(assessment=OuterRef("pk")).order_by().values("pk")[:1])
+
+
+def _votes_of(results: Sequence[int]) -> dict[int, list[tuple[str, int]]]:
+    votes = defaultdict(list)
+    for result, grade, count in GradeCount.objects.filter(result__in=results).values_list("result", "grade", "count"):
+        votes[result].append((grade, count))
+    return votes
+
+
+def _outcome(result: Result, votes: Votes) -> Outcome:
     return Outcome(
         grade=result.summary,
-        votes=tuple((row.grade, row.count) for row in result.grades.all()),
+        votes=votes,
         voters=result.present,
         abstained=result.abstained,
         invalid=result.invalid_rows,

@@ -19,9 +19,8 @@ from evaluation.cycle.rectification.queries import visible_to
 
 
 def search(by: Membership, typed: str) -> QuerySet[Item]:
-    items = (
-        visible_to(by).filter(word_filter("problem__icontains", typed)).select_related("assessment__mandate__deputy")
-    )
+    matching = visible_to(by).filter(word_filter("problem__icontains", typed))
+    items = matching.select_related(None).select_related("assessment__mandate__deputy")
     return items.order_by("-assessment__plan__year", "-pk")  # by id alone, a whole city would be read
 
 

@@ -20,7 +20,7 @@ from evaluation.work.station.searching import matches, texts
 
 
 def search(by: Membership, typed: str) -> QuerySet[Concern]:
-    return concerns_visible_to(by).filter(matches(by, typed))
+    return concerns_visible_to(by).filter(matches(by, typed)).select_related(None)
 
 
 def hit(concern: Concern) -> Hit:

@@ -25,7 +25,7 @@ def texts(by: Membership, typed: str) -> TextSearch:
 
 
 def search(by: Membership, typed: str) -> QuerySet[Suggestion]:
-    return visible_to(by).filter(texts(by, typed).matches())
+    return visible_to(by).filter(texts(by, typed).matches()).select_related(None)
 
 
 def hit(suggestion: Suggestion) -> Hit:

@@ -1,6 +1,6 @@
 """Lists every paper that can be made for a plan: those that the apps have registered, and the archive's own."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -11,6 +11,7 @@ from django.db.models import QuerySet
 from documents.facts import IssuingNotice, Paper
 from documents.speaking import speaking_of
 from documents.statements.count import day_words
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.cycle.archive.filing.dating import as_delivered
 from evaluation.cycle.archive.filing.sections import with_typed_sections
 from evaluation.cycle.archive.filing.use import DELIVERED
@@ -96,10 +97,16 @@ def of_plan(plan: Plan) -> Iterator[Entry]:
 def _with_office_wording(plan: Plan, entry: Entry) -> Entry:
     """Return the entry with the office's typed sections, and reworded if the plan's subjects are not deputies."""
     entry = with_typed_sections(plan, entry)
-    if plan.is_about_deputies:
-        return entry
-    vocabulary = vocabulary_of(plan)
-    return replace(entry, subjects=vocabulary, facts=speaking_of(vocabulary)(partial(entry.facts)))
+    if not plan.is_about_deputies:
+        vocabulary = vocabulary_of(plan)
+        entry = replace(entry, subjects=vocabulary, facts=speaking_of(vocabulary)(partial(entry.facts)))
+    return replace(entry, facts=partial(_gathered, entry.facts))
+
+
+@once_per_page
+def _gathered(facts: Callable[[], Paper]) -> Paper:
+    """Gather an entry's facts once, however many parts of a page ask for them."""
+    return facts()
 
 
 def _issuing_notice_facts(plan: Plan, notice: Entry) -> Paper:

@@ -294,6 +294,7 @@ def is_short(meeting: Meeting) -> bool:
     return bool((real.adds_to or real).voting_by)
 
 
+@once_per_page
 def done_steps(meeting: Meeting) -> dict[str, StepDone]:
     """Steps that stand as done, by key."""
     return {done.step: done for done in meeting.steps_done.filter(undone_at=None).select_related("by__user")}

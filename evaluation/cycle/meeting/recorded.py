@@ -8,6 +8,7 @@ from typing import Any
 from django.utils import timezone
 
 from documents.statements.count import BY_TIMES_TYPED, way
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.roster.models import DeputyGroup
 from evaluation.cycle.meeting.models import Meeting, RecordedRow, RecordedTally
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
@@ -32,8 +33,13 @@ def tally_of(meeting: Meeting) -> RecordedTally | None:
     """Return the meeting's current recorded tally, or None if it has none or the last one was withdrawn."""
     if meeting.poll_code or meeting.state != MeetingState.CLOSED:
         return None
-    last = meeting.tallies.last()
+    last = _last_tally(meeting)
     return None if last is None or last.withdrawn_because else last
+
+
+@once_per_page
+def _last_tally(meeting: Meeting) -> RecordedTally | None:
+    return meeting.tallies.last()
 
 
 def gives_way(poll: Poll | None) -> bool:

@@ -3,28 +3,33 @@
 from collections.abc import Sequence
 from datetime import date
 
+from django.db import transaction
 from django.db.models import Max
 from django.utils import timezone
 
+from evaluation.base.core.audit import batched_events
 from evaluation.base.core.recording import THE_OFFICE, recording
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.queries import last_heard
+from evaluation.cycle.opinion.transitions import CLOSE
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.papers.days import day_of
 
 
+@transaction.atomic
 def close_all(assessments: Sequence[Assessment], by: Membership, day: date | None = None) -> None:
     """Without a `day`, each ends with its last opinion; one that has none, with the last of the others of its plan.
 
     Only the office enters things afterwards. A group's leader closes them today. Raises DayTooEarly, DayInFuture.
     """
-    for about in assessments:
-        closer = by
-        if by.role == Role.ORGANISER:
-            closer = recording(by, on=day or _last_day(about, assessments), owner=THE_OFFICE)
-        actions.close_collection(assessment=about, by=closer)
+    with batched_events(CLOSE.name):
+        for about in assessments:
+            closer = by
+            if by.role == Role.ORGANISER:
+                closer = recording(by, on=day or _last_day(about, assessments), owner=THE_OFFICE)
+            actions.close_collection(assessment=about, by=closer)
 
 
 def _last_day(about: Assessment, others: Sequence[Assessment]) -> date:

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 from fractions import Fraction
-from typing import Any
+from typing import Any, Literal
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
@@ -186,15 +186,25 @@ def holding_group(plan: Plan, rules: Rules, group: DeputyGroup | None) -> str:
     return organiser_of(plan.congress).removesuffix("主席团") + name + "代表小组" * (not name.endswith(("组", "团")))
 
 
-def leader_stands_aside(rules: Rules, *, own_only: bool = False) -> Q:
+type ConflictReach = Literal["own", "group", "plan"]
+
+
+def conflict_reach(rules: Rules) -> ConflictReach:
+    """Return from which cases a leader who reports stands aside: their own, their group's or the whole plan's."""
+    if rules.peers_review:
+        return "own"
+    return "group" if rules.evaluators == "voters" else "plan"
+
+
+def leader_stands_aside(reach: ConflictReach) -> Q:
     """Over assessments: the group has leaders, by the roster or by their accounts, and all are evaluated with it.
 
-    `own_only`: it is that of the group's only leader.
+    With the reach "own", it is that of the group's only leader.
     """
     heard = Assessment.objects.filter(plan=OuterRef(OuterRef("plan")), participation=Participation.ACTIVE)
-    if rules.peers_review or own_only:
+    if reach == "own":
         heard = heard.filter(pk=OuterRef(OuterRef("pk")))
-    elif rules.evaluators == "voters":
+    elif reach == "group":
         heard = heard.filter(group=OuterRef(OuterRef("group")))
     listed, accounts = _listed_leaders(), _leaders_accounts()
     is_heard = Exists(heard.filter(mandate__deputy=OuterRef("deputy")))
@@ -203,19 +213,20 @@ def leader_stands_aside(rules: Rules, *, own_only: bool = False) -> Q:
     return Q((Exists(listed.filter(is_heard)) | Exists(accounts)) & ~is_free)
 
 
-def leader_is_barred(rules: Rules) -> Q:
+def leader_is_barred(reach: ConflictReach) -> Q:
     """Over assessments: the leaders stand aside, and work with accounts, so their part went to somebody else."""
-    return Q(Exists(_leaders_accounts())) & leader_stands_aside(rules)
+    return Q(Exists(_leaders_accounts())) & leader_stands_aside(reach)
 
 
-def group_signs(about: Assessment, rules: Rules, told_by: str) -> bool:
+def group_signs(about: Assessment, told_by: str) -> bool:
     """Return whether a group signs this deputy's letter: only where it has a leader, who tells the result.
 
     `told_by`: `Round.notified_by` for this deputy alone. No group writes to its only leader.
     """
+    if told_by != GROUP_LEADER:
+        return False
     has_leader = Exists(_listed_leaders()) | Exists(_leaders_accounts())
-    led = Assessment.objects.filter(has_leader, ~leader_stands_aside(rules, own_only=True), pk=about.pk)
-    return told_by == GROUP_LEADER and led.exists()
+    return Assessment.objects.filter(has_leader, ~leader_stands_aside("own"), pk=about.pk).exists()
 
 
 def _listed_leaders() -> QuerySet[Mandate]:

@@ -15,7 +15,7 @@ from evaluation.base.roster.models import Congress, Membership, Term
 from evaluation.base.roster.relations import while_in_office
 from evaluation.base.roster.seats.terms import term_of_year
 from evaluation.base.roster.states import Role
-from evaluation.cycle.plan.models import Approval, Assessment, Closing, Plan, PlanStep, SchemeText
+from evaluation.cycle.plan.models import Approval, Assessment, Closing, Plan, PlanStep, ScheduleEntry, SchemeText
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.parties import city_is_county
 from evaluation.cycle.plan.schemes.from_text import scheme_in
@@ -199,13 +199,18 @@ def has_reported() -> Q:
 
 def schedule_of(plan: Plan) -> dict[str, tuple[date, date]]:
     """Stage → (first day, last day), in the order of the stages."""
-    days = {entry.stage: (entry.starts_on, entry.due_on) for entry in plan.schedule.all()}
+    days = {entry.stage: (entry.starts_on, entry.due_on) for entry in _schedule_entries(plan)}
     return {stage: days[stage] for stage in Stage.values if stage in days}
 
 
 def due_on(plan: Plan, stage: Stage) -> date | None:
     """The last day of a stage; None when the plan has no such stage."""
-    return next((entry.due_on for entry in plan.schedule.all() if entry.stage == stage), None)
+    return next((entry.due_on for entry in _schedule_entries(plan) if entry.stage == stage), None)
+
+
+@once_per_page
+def _schedule_entries(plan: Plan) -> list[ScheduleEntry]:
+    return list(plan.schedule.all())
 
 
 def open_term(congress: Congress, year: int | None = None) -> Term | None:

@@ -46,6 +46,11 @@ def visible_to(member: Membership) -> QuerySet[Result]:
     - public: the superior congress's office and presidium too
     - the own result: once the deputy or the unit has been told, and no sooner in any other role
     """
+    return _visible_to(member).all()
+
+
+@once_per_page  # the queryset, which is slow to build, and never its results
+def _visible_to(member: Membership) -> QuerySet[Result]:
     near = inside = Q(assessment__plan__congress=member.congress_id)
     if member.role in RECEIVING:
         congresses = [member.congress_id] if member.congress.level == Level.TOWN else _and_below(member.congress_id)

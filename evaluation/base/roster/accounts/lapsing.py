@@ -6,7 +6,7 @@ Whoever holds such a role without ever having been a deputy keeps it until it is
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from datetime import date, datetime
-from functools import lru_cache
+from functools import cache, lru_cache
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
@@ -50,10 +50,15 @@ def lapsed_among(roles: Iterable[Membership | None]) -> set[int]:
 
 def roles_in_force(user_id: int) -> list[Membership]:
     """`in_force` for one person. Every request asks, and most people hold no role that could lapse."""
-    roles = Membership.objects.filter(user=user_id, ended_at=None).select_related("congress", "group", "user")
-    roles = roles.select_related("deputy").annotate(**READ_WITH_ROLES)
+    roles = _roles_with(*READ_WITH_ROLES).filter(user=user_id)
     gone = lapsed_among(roles)
     return [role for role in roles if role.pk not in gone]
+
+
+@cache  # the query, never its answer: it is slow to build
+def _roles_with(*annotations: str) -> QuerySet[Membership]:
+    roles = Membership.objects.filter(ended_at=None).select_related("congress", "group", "user", "deputy")
+    return roles.annotate(**{name: READ_WITH_ROLES[name] for name in annotations})
 
 
 def end_lapsed_roles(mandate: Mandate, by: Membership) -> None:

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
+from functools import lru_cache
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
@@ -46,27 +47,25 @@ def deputies_behind(user: User) -> list[int] | QuerySet[Deputy, int]:
     until the telephone numbers on both sides say that these are two people. Namesakes in the rest of a city are not.
     A name that was corrected on the roster still counts.
     """
-    same = _same_person(user.pk, user.name, user.phone)
+    deputies = deputies_behind_within_query(user)
     if is_page() and hasattr(user, "roles_now"):  # the reader
-        return list(_deputies(same=same))
-    return _deputies(same=same)  # about others, and in an action, it is a part of the query that checks
+        return list(deputies)
+    return deputies  # about others, and in an action, it is a part of the query that checks
 
 
 def deputies_behind_within_query(user: User) -> QuerySet[Deputy, int]:
     """`deputies_behind` as a subquery, for a page that would otherwise not ask at all."""
-    return _deputies(same=_same_person(user.pk, user.name, user.phone))
+    return _same_person(user.pk, user.name, user.phone).all()
 
 
-def _same_person(user_id: int, name: str, phone: str) -> Q:
+@lru_cache(maxsize=256)  # the query, never its answer: it is slow to build, and every action needs it
+def _same_person(user_id: int, name: str, phone: str) -> QuerySet[Deputy, int]:
     roles = Membership.objects.filter(user=user_id)
     linked = Q(pk__in=roles.values("deputy")) | Q(pk__in=roles.values("voter_rep__deputy"))
     named = Q(name=name) | Q(pk__in=NameCorrection.objects.filter(was=name, deputy__isnull=False).values("deputy"))
     same_name = named & Q(phone__in=("", phone)) if phone else named
-    return Q(linked | same_name, congress__in=roles.values("congress"))
-
-
-def _deputies(*, same: Q) -> QuerySet[Deputy, int]:
-    return Deputy.objects.filter(same).order_by().values_list("pk", flat=True)
+    same = Deputy.objects.filter(linked | same_name, congress__in=roles.values("congress"))
+    return same.order_by().values_list("pk", flat=True)
 
 
 # a user with several roles starts in the one with the most daily work

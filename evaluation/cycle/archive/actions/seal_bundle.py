@@ -1,5 +1,6 @@
 """Seal a plan's bundle and report it upward, at once or in the background."""
 
+from dataclasses import replace
 from datetime import date
 from uuid import uuid4
 
@@ -40,6 +41,7 @@ from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.papers.registry import ready_made
 from evaluation.cycle.plan.states import PlanState
 
 # -- Sealing a year, correcting what was sealed, and reporting the year upward.
@@ -166,6 +168,7 @@ def _file_report(report: UpwardReport, by: Membership) -> None:
     if final := current_final(plan.congress, plan, entry.key):
         keep_sent(plan, entry, final.files.all()[0], by)
         return
+    entry = replace(entry, facts=ready_made(entry.facts()))  # the file and its kept copy say the same
     name, data = draft_of(plan.congress, plan, entry)
     report.paper = file_paper(
         plan=plan,

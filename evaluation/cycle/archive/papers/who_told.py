@@ -7,7 +7,7 @@ from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.office import staff_office_of
 from evaluation.base.roster.states import GroupRole, Role
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.parties import GROUP_LEADER, leader_is_barred
+from evaluation.cycle.plan.parties import GROUP_LEADER, conflict_reach, leader_is_barred
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.transitions import FEED_BACK
@@ -26,7 +26,7 @@ def who_told(plan: Plan, planned: str) -> str:
         group=OuterRef("assessment__group"), term=OuterRef("assessment__mandate__term"), group_role=GroupRole.LEADER
     )
     by_leader = Q(notified_by__role=Role.GROUP_LEADER) | Q(pk__in=recorded.values("target_id"))
-    barred = plan.assessments.filter(leader_is_barred(rules_of(plan))).values("pk")
+    barred = plan.assessments.filter(leader_is_barred(conflict_reach(rules_of(plan)))).values("pk")
     by_leader |= Q(Exists(leaders), ~Q(assessment__in=barred), assessment__reviewer=None)
     of_leaders = told.filter(by_leader).count()
     parties = [GROUP_LEADER] * bool(of_leaders) + [staff_office_of(plan.congress)] * (of_leaders < told.count())

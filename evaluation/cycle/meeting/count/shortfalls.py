@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 
 from documents.statements.shortfalls import Shortfall
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.wording import join_words, labelled
 from evaluation.cycle.meeting.models import Decision, Meeting
 from evaluation.cycle.meeting.queries import attendance_of
@@ -37,6 +38,7 @@ def decided_at(meeting: Meeting) -> Meeting:
     return meeting.adds_to if meeting.adds_to and meeting.voter_group else meeting
 
 
+@once_per_page
 def decisions_of(first: Meeting) -> dict[str, Decision]:
     """The latest about each shortfall, by its key."""
     return {decision.key: decision for decision in first.decisions.all()}

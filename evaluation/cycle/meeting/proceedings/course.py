@@ -7,11 +7,20 @@ from documents.facts import DeputyRow
 from documents.facts.minutes import ReasonRow
 from documents.statements.speeches import ADDRESSES, Address, SpeechRow
 from documents.vocabulary import DECISION, reword
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, StepDone, line_of
 from evaluation.cycle.meeting.proceedings.paper_facts import with_post
 from evaluation.cycle.meeting.proceedings.spelling import respelling
-from evaluation.cycle.meeting.queries import agenda_of, done_steps, is_absent, is_short, left_out_of, rules_of
+from evaluation.cycle.meeting.queries import (
+    agenda_items,
+    agenda_of,
+    done_steps,
+    is_absent,
+    is_short,
+    left_out_of,
+    rules_of,
+)
 from evaluation.cycle.meeting.recorded import AS_RECORDED
 from evaluation.cycle.meeting.states import ClockState, Presence
 from evaluation.cycle.meeting.steps import Step
@@ -34,15 +43,19 @@ class Turns(NamedTuple):
     excused: list[Attendee]
 
 
+@once_per_page
 def turns_at(meeting: Meeting) -> Turns:
     return _turns(meeting, done_steps(meeting), respelling(meeting))
 
 
-def _turns(meeting: Meeting, done: Mapping[str, StepDone], respell: Callable[[str], str]) -> Turns:
+def _turns(
+    meeting: Meeting, done: Mapping[str, StepDone], respell: Callable[[str], str], only: Assessment | None = None
+) -> Turns:
     excused = list(meeting.attendees.filter(presence=Presence.LEAVE))
     never_came = [person for person in excused if person.signed_in_at is None]
     spoke, written, silent, listed, skipped, gone = [], [], [], [], [], []
     agenda = AgendaItem.with_left.filter(meeting=meeting)
+    agenda = agenda.filter(assessment=only) if only else agenda
     for item in agenda.select_related("assessment__mandate__deputy", "assessment__group"):
         name, turn = item.subject.name, done.get(Step(steps.REPORT, item.order).key)
         if item.left_at and not (turn and turn.at <= item.left_at):
@@ -135,10 +148,14 @@ def _discussion(meeting: Meeting, done: Mapping[str, StepDone]) -> str:
     return "foreseen"
 
 
-def silent_at(meeting: Meeting) -> set[str]:
-    """The names of those on the agenda who neither spoke nor report in writing."""
-    written = {item.subject.name for item in agenda_of(meeting) if item.written}
-    return {row.name for row in turns_at(meeting).silent} - written
+def silent_at(meeting: Meeting, only: Assessment | None = None) -> set[str]:
+    """The names of those on the agenda who neither spoke nor report in writing.
+
+    `only`: the one who is asked about, so that a letter to each deputy does not read the whole agenda.
+    """
+    turns = _turns(meeting, done_steps(meeting), str, only) if only else turns_at(meeting)
+    silent = {row.name for row in turns.silent}
+    return silent - {item.subject.name for item in agenda_items(meeting) if item.written} if silent else silent
 
 
 def _missed(item: AgendaItem, turn: StepDone | None) -> str:

@@ -5,9 +5,10 @@
 
 from collections.abc import Iterable
 from dataclasses import asdict, replace
+from functools import cache
 from typing import Any
 
-from django.db.models import Case, Q, Value, When
+from django.db.models import Case, Q, QuerySet, Value, When
 
 from documents.facts import (
     DeputyRow,
@@ -28,7 +29,7 @@ from evaluation.cycle.plan import parties
 from evaluation.cycle.plan.ballots.words import how_to_mark, is_decision
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.parameters import PARAMETERS, Rules, with_defaults
-from evaluation.cycle.plan.queries import rules_of, taking_part
+from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Participation, Source, Stage
 from evaluation.cycle.plan.steps import listed_stages
 
@@ -67,7 +68,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
         groups_meet=parties.groups_hold_meetings(plan, rules),
         announced=rules.announce == "on_the_spot",
         published_later=rules.published_later,
-        notified_by=_stated_reviewers(plan, rules, about),
+        notified_by=_reviewers_of_all(plan) if about is None else _stated_reviewers(plan, rules, about),
         office_takes_plans=rules.office_takes_plans,
         **ballot_facts(rules),
         word_limit=rules.word_limit,
@@ -215,15 +216,28 @@ def _stated_reviewers(plan: Plan, rules: Rules, about: Iterable[Assessment] | No
     office = staff_office_of(plan.congress)
     if rules.reviewed_by != "group_leader":
         return "指定的审阅人员" if rules.reviewed_by == "person" else office
-    chosen = taking_part(plan) if about is None else Assessment.objects.filter(pk__in=[deputy.pk for deputy in about])
-    leader, by_rule = parties.GROUP_LEADER, Q(reviewer=None, group__isnull=False)
-    if with_defaults(plan.parameters)["reviewed_by"]["source"] == Source.DEFAULT:  # then only an account says so
+    of_all = Q(plan=plan, participation=Participation.ACTIVE)
+    chosen = of_all if about is None else Q(pk__in=[deputy.pk for deputy in about])
+    is_default = with_defaults(plan.parameters)["reviewed_by"]["source"] == Source.DEFAULT
+    roles = _reviewing_roles(parties.conflict_reach(rules), needs_account=is_default)
+    stated = set(roles.filter(chosen)) or {Role.GROUP_LEADER}
+    names = {Role.GROUP_LEADER: parties.GROUP_LEADER, Role.ORGANISER: office}
+    return "、".join(name for role, name in names.items() if role in stated)
+
+
+@cache  # caches the queryset, which is slow to build, and never its results
+def _reviewing_roles(reach: parties.ConflictReach, *, needs_account: bool) -> QuerySet[Assessment, str]:
+    """Return the role that reviews each assessment where the rule names group leaders; "" for a group's only leader.
+
+    `needs_account`: the rule is only our default, so it holds only where a leader has an account.
+    """
+    by_rule = Q(reviewer=None, group__isnull=False)
+    if needs_account:
         by_rule &= Q(group__in=Membership.objects.filter(role=Role.GROUP_LEADER, ended_at=None).values("group"))
-    who = Case(
-        When(by_rule & parties.leader_stands_aside(rules, own_only=True), then=Value("")),
-        When(by_rule & parties.leader_is_barred(rules), then=Value(office)),
-        When(by_rule | Q(reviewer__role=Role.GROUP_LEADER), then=Value(leader)),
-        default=Value(office),
+    role = Case(
+        When(by_rule & parties.leader_stands_aside("own"), then=Value("")),
+        When(by_rule & parties.leader_is_barred(reach), then=Value(Role.ORGANISER.value)),
+        When(by_rule | Q(reviewer__role=Role.GROUP_LEADER), then=Value(Role.GROUP_LEADER.value)),
+        default=Value(Role.ORGANISER.value),
     )
-    stated = set(chosen.order_by().values_list(who, flat=True)) or {leader}
-    return "、".join(name for name in (leader, office) if name in stated)
+    return Assessment.objects.order_by().values_list(role, flat=True)

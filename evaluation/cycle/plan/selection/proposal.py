@@ -8,6 +8,7 @@ from fractions import Fraction
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.roster.coverage import Candidate, Proposal, Rule, deadline, propose, review
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.queries.composition import coverage_candidates
@@ -74,6 +75,12 @@ def left_off(plan: Plan, group_id: int | None = None) -> list[LeftOff]:
 
 def _asked(plan: Plan, group_id: int | None, on: date | None = None) -> tuple[list[Candidate], Rule] | None:
     """The candidates and the coverage rule; None if the plan has no such rule or no term."""
+    return _candidates_and_rule((plan, group_id, on))
+
+
+@once_per_page
+def _candidates_and_rule(asked: tuple[Plan, int | None, date | None]) -> tuple[list[Candidate], Rule] | None:
+    plan, group_id, on = asked
     rules = rules_of(plan)
     is_spread = rules.coverage.every_years or (rules.coverage.once_a_term and rules.coverage.share_a_year)
     if plan.term is None or not is_spread:

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils.functional import cached_property
 
 from evaluation.base.core import todos
@@ -28,8 +28,13 @@ class Reviewing:
         namesakes = Q(user__name__in=listed.values_list(subject_value("name")))
         self._closed = {
             person.pk: set(plan.assessments.filter(interested(person)).values_list("pk", flat=True))
-            for person in reviewers(plan.congress).filter(Q(user__in=linked.values("user")) | namesakes)
+            for person in self.among(self.people).filter(Q(user__in=linked.values("user")) | namesakes)
         }
+
+    @staticmethod
+    def among(numbers: Collection[int]) -> QuerySet[Membership]:
+        """Return those of `people` with these keys, in the same order. Whether their roles are in force is known."""
+        return Membership.objects.filter(pk__in=numbers).select_related("user").order_by("role", "pk")
 
     def fits(self, person: Membership, about: Assessment) -> bool:
         """Whether the person holds a role for it and judges neither themselves nor, unless allowed, a colleague."""

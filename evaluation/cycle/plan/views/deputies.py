@@ -25,7 +25,7 @@ from evaluation.cycle.plan.forms.subjects import SubjectsForm, as_lines
 from evaluation.cycle.plan.forms.ties import TiesForm
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.presenters.plan import PlanPage
-from evaluation.cycle.plan.queries import acting_reviewers, assessments_opened_by, reviewers
+from evaluation.cycle.plan.queries import acting_reviewers, assessments_opened_by
 from evaluation.cycle.plan.selection.matching import Matching, bare_names
 from evaluation.cycle.plan.selection.proposal import heard_on, replacements
 from evaluation.cycle.plan.selection.reviewers import Reviewing
@@ -77,7 +77,7 @@ def _form(
         return RemoveForm(data, mandates=replacements(about) if has_place else None, auto_id=ids)
     if name == "reviewer":
         reviewing = reviewing or Reviewing(about.plan, only=about)
-        people = reviewers(about.plan.congress).filter(pk__in=reviewing.fit_for([about])).select_related("congress")
+        people = reviewing.among(reviewing.fit_for([about])).select_related("congress")
         aside = reviewing.standing_aside(about)
         return ReviewerForm(data, reviewers=people, aside=aside, initial={"reviewer": about.reviewer}, auto_id=ids)
     if name == "delivery":

@@ -63,7 +63,8 @@ def news_brief(meeting: Meeting) -> NewsBrief:
     named = [] if meeting.plan.subjects in PEOPLE or summary.round.decides else results
     shared: dict[str, Any] = where(meeting)
     spoke = {row.name for row in summary.reporting} | {row.name for row in summary.written}
-    heard = [item.assessment for item in agenda_of(meeting) if item.subject.name in spoke]
+    agenda = agenda_of(meeting).select_related("assessment__plan__congress")
+    heard = [item.assessment for item in agenda if item.subject.name in spoke]
     levels = Counter(map(mandate_words, heard)) if all(each.subject.level for each in heard) else {}
     return NewsBrief(
         **shared,

@@ -15,7 +15,7 @@ from evaluation.base.core.undoing.way_back import UNCHANGING
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.seats.changes import SeatChange
-from evaluation.cycle.archive.transitions import SEAL
+from evaluation.cycle.archive.transitions import SEAL, SUPPLEMENT
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.actions.single_meetings import release_unheard, settle_heard
 from evaluation.cycle.plan.models import Assessment, Plan
@@ -80,6 +80,8 @@ def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
         match target:
             case Plan() | Meeting() if action in UNCHANGING:  # printing or reminding
                 continue
+            case Plan() if action == SUPPLEMENT.name:  # there is one for each deputy, and it changes no deputy's to-dos
+                affected[target] |= {}
             case Plan():
                 affected[target] |= dict(target.assessments.values_list("pk", "group")) if target.published_at else {}
             case Meeting():  # `meeting.*` actions, such as editing the agenda, change no deputy's to-dos

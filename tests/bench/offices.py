@@ -1,6 +1,6 @@
 """Each page, save, import and download of a town and of a county, at the usual size and at ten times that. On SQLite.
 
-    python -m tests.bench.offices [town | county]
+    python -m tests.bench.offices town      # or county
 
 The simulation's clerk works through a year on paper, and every request that she sends is timed. Then she imports the
 rest of the roster, earlier reports, a ledger and suggestions. Whatever links lead to is opened when the votes are
@@ -125,20 +125,23 @@ def _route_of(path, query):
 
 
 def open_everything(browser):
-    """Open one address of each route that links lead to. Then open each again, when its template is compiled."""
-    waiting, opened = ["/", "/find/?q=路灯"], {}
+    """Open one address of each route that links lead to. Open the quick ones again, with their templates compiled."""
+    waiting, opened, again = ["/", "/find/?q=路灯"], set(), []
     for address in waiting:
         path, _mark, query = address.partition("?")
         if (route := _route_of(path, query)) in opened:
             continue
-        opened[route] = address
+        opened.add(route)
+        started = time.process_time()
         answer = browser.get(address)
+        if time.process_time() - started < 1:
+            again.append(address)
         if answer.status_code == 302:
             waiting.append(urljoin(address, answer["Location"]))
         elif "html" in answer["Content-Type"]:
             links = re.findall(r'<a [^>]*href="([/?][^"#]*)"', answer.text)
             waiting += [urljoin(address, link.replace("&amp;", "&")) for link in links if "/static/" not in link]
-    for address in opened.values():
+    for address in again:
         browser.get(address)
 
 
@@ -255,21 +258,18 @@ def is_over(name, usual, tenfold):
     return (budget and usual.milliseconds > budget) or tenfold.milliseconds > max(TENFOLD * usual.milliseconds, PAGE_MS)
 
 
-def main(*levels):
-    over = 0
+def main(level):
     with tempfile.TemporaryDirectory() as folder:
         set_up(Path(folder), f"sqlite:///{folder}/db.sqlite3")
-        for level in levels or USUAL:
-            tenfold = costs_of(level, Size(*(TENFOLD * count for count in USUAL[level])))  # it pays for the warming up
-            usual = costs_of(level, USUAL[level])
-            names = sorted(usual.keys() & tenfold.keys(), key=tenfold.get, reverse=True)
-            for name in names:
-                is_slow = bool(is_over(name, usual[name], tenfold[name]))
-                sys.stdout.write(f"{level}, {name}: {usual[name]}; tenfold: {tenfold[name]}{' <' * is_slow}\n")
-                over += is_slow
-    sys.stdout.write(f"{over} over their budget\n")
-    return int(over > 0)
+        tenfold = costs_of(level, Size(*(TENFOLD * count for count in USUAL[level])))  # it pays for the warming up
+        usual = costs_of(level, USUAL[level])
+    names = sorted(usual.keys() & tenfold.keys(), key=usual.get, reverse=True)
+    over = [name for name in names if is_over(name, usual[name], tenfold[name])]
+    for name in names:
+        sys.stdout.write(f"{name}: {usual[name]}; tenfold: {tenfold[name]}{' <' * (name in over)}\n")
+    sys.stdout.write(f"{len(over)} of {len(names)} are over their budget.\n")
+    return int(bool(over))
 
 
 if __name__ == "__main__":
-    sys.exit(main(*sys.argv[1:]))
+    sys.exit(main(sys.argv[1]) if sys.argv[1:] in ([level] for level in USUAL) else __doc__)

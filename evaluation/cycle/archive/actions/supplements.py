@@ -6,6 +6,7 @@ from django.db.models import Max, Model
 
 from documents.facts import KINDS
 from evaluation.base.core import jobs
+from evaluation.base.core.models import Job
 from evaluation.base.core.transitions import Facts, Logged, action
 from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Membership
@@ -90,9 +91,13 @@ def ask_for_supplement(action: str, targets: Sequence[Model], **_kwargs: object)
         about = item.assessment
         if is_sealed(about.plan) and not unresolved(about).exists():
             last_step = about.items.aggregate(last=Max("steps"))["last"]  # an item may be reopened and settled again
-            key = f"supplement:{about.plan.code}:{about.pk}:{last_step}"
+            key = f"{_key_stem(about.plan)}{about.pk}:{last_step}"
             facts = {"assessment": about.pk}
             jobs.enqueue(kind=RECTIFICATION_JOB, key=key, congress_id=about.plan.congress_id, facts=facts)
+
+
+def _key_stem(plan: Plan) -> str:
+    return f"supplement:{plan.code}:"
 
 
 def _supplement_talk(talk: Talk) -> None:
@@ -120,7 +125,7 @@ def file_rectification(
     plan = assessment.plan
     own = of_deputy(deputies_of(plan).get(pk=assessment.pk))
     wanted = [entry for entry in own if entry.kind in RECTIFICATION_PAPERS]
-    if not Item.objects.filter(assessment__plan=plan).exclude(state__in=DONE).exists():
+    if _takes_the_ledger(plan):
         wanted += [entry for entry in of_plan(plan) if entry.kind == "rectify_ledger"]
     compare_copies(watched().filter(plan=plan, key__in=[entry.key for entry in wanted]))
     file_drafts(plan, to_be_filed(plan, wanted), by, beside_finals=True)
@@ -137,6 +142,12 @@ def file_rectification(
     last = {paper.file_name: paper for paper in filed()}
     # the PDF of an earlier making would contradict the Word file
     return [paper for name, paper in last.items() if paper.pk >= last.get(f"{name[:-4]}.docx", paper).pk]
+
+
+def _takes_the_ledger(plan: Plan) -> bool:
+    """Return whether all items are settled and no further supplement waits. One save may settle many deputies."""
+    waiting = Job.objects.filter(kind=RECTIFICATION_JOB, key__startswith=_key_stem(plan), state=Job.State.WAITING)
+    return not (waiting.exists() or Item.objects.filter(assessment__plan=plan).exclude(state__in=DONE).exists())
 
 
 def supplement_rectification(*, assessment: Assessment, papers: Sequence[Paper], by: Membership) -> None:

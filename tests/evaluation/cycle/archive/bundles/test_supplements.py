@@ -3,6 +3,7 @@
 import json
 from datetime import date, timedelta
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 import time_machine
@@ -11,6 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.bundle.__main__ import main
+from evaluation.base.core import todos
 from evaluation.base.core.errors import Refusal
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.models import Job, Scan
@@ -93,6 +95,33 @@ def test_the_last_settled_item_of_a_finished_year_files_a_supplement(finished, p
     pairs = (paths[::-1], paths, (paths[1], paths[1]))
     assert [main(["verify", file, "--supplements", earlier]) for file, earlier in pairs] == [0, 1, 1]
     assert reverse("supplement", args=[bundle.pk, 1]) in office.get(reverse("archive", args=[plan.code])).text
+
+
+def test_deputies_who_are_settled_together_get_one_ledger_and_refresh_no_other_deputy(finished, people):
+    plan, by = finished.plan, people.insider
+    Plan.objects.update(published_at=timezone.now())
+    other = make_assessment(plan, people.other_mandate)
+    make_result(other, ("优秀", 28), state="acknowledged", notified_at=timezone.now())
+    items = [
+        plan_item(
+            item=add_item(assessment=about, problem="走访偏少", by=by),
+            lock_version=0,
+            measure="每月走访",
+            responsible="本人",
+            due_on=timezone.localdate(),
+            by=recording(by, on=timezone.localdate()),
+        )
+        for about in (finished, other)
+    ]
+    seal_bundle(plan=plan, by=by, cut_off=True)
+    for item in items:
+        sign_off_item(item=hand_in_item(item=item, text="已走访十户", by=on_paper(people)), by=by)
+    with patch("workflows.advancing.todos.refresh", wraps=todos.refresh) as refresh:
+        for job in Job.objects.filter(kind="archive.supplement_rectification").order_by("pk"):
+            run(job.pk)
+    sealed = [files_in(supplement) for supplement in Supplement.objects.order_by("number")]
+    assert [any(name.startswith("整改台账") for name in files) for files in sealed] == [False, True]
+    assert max(len(call.args[1]) for call in refresh.call_args_list) == 1
 
 
 def test_a_report_after_sealing_waits_for_a_supplement(finished, people):

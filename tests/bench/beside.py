@@ -27,6 +27,7 @@ from django.urls import resolve, reverse
 from django.utils import timezone
 
 # this file also runs in the earlier code: it imports only what that has too
+from tests.bench.budgets import PAGE_MS
 from tests.bench.pages import ROUNDS, age_database, milliseconds_of, set_up
 from tests.throwaway import Postgres
 
@@ -111,12 +112,15 @@ def main(commit: str, *wanted: str) -> None:
         present, earlier = (json.loads(code.stdout.readline()) for code in both)
         names = [name for name in present if name in earlier]
         rounds = [[[_ask(code, name) for code in both] for name in names] for _ in range(ROUNDS)]
-    ratios = []
+    ratios, over_now, over_then = [], 0, 0
     for name, *pairs in zip(names, *rounds, strict=True):
         ratios.append(statistics.median(now / then for now, then in pairs))
         now, then = map(statistics.median, zip(*pairs, strict=True))
+        over_now += now > PAGE_MS
+        over_then += then > PAGE_MS
         sys.stdout.write(f"{name}: {ratios[-1]:.2f} ({now:.0f} ms, before {then:.0f})\n")
     sys.stdout.write(f"{len(names)} pages. Median: {statistics.median(ratios):.2f}\n")
+    sys.stdout.write(f"Over {PAGE_MS} ms: {over_now}, before {over_then}\n")
 
 
 if __name__ == "__main__":

@@ -40,8 +40,9 @@ def undecided_by(lists: QuerySet[Assessment], path: str) -> Counter[Any]:
 
     Only an account can tell which entries say the same, so accounts are read wherever they could find a problem.
     """
-    doubtful = lists.order_by().filter(_may_have_undecided(lists.order_by()))
-    values = dict(doubtful.values_list("pk", path))
+    plans = set(lists.order_by().values_list("plan", flat=True).distinct())
+    doubtful = _may_have_undecided(plans)
+    values = dict(lists.order_by().filter(pk__in=doubtful).values_list("pk", path))
     accounts = accounts_of(Assessment.objects.filter(pk__in=values)) if values else {}
     undecided: Counter[Any] = Counter()
     for number, account in accounts.items():
@@ -49,17 +50,18 @@ def undecided_by(lists: QuerySet[Assessment], path: str) -> Counter[Any]:
     return +undecided
 
 
-def _may_have_undecided(lists: QuerySet[Assessment]) -> Q:
-    """Select the reviews, and whoever has a problem that no item or decision names, either itself or by its topic."""
+def _may_have_undecided(plans: set[int]) -> set[int]:
+    """Return the subjects of reviews, and those with a problem that no item or decision names, itself or by topic."""
     names_opinion = Q(opinion=OuterRef("pk")) | Q(opinion__topic=OuterRef("topic"))
     entries: tuple[tuple[QuerySet[Any], str, Q], ...] = (
         (Opinion.objects.filter(state=OpinionState.KEPT), "assessment", names_opinion),
         (Remark.objects.all(), "agenda_item__assessment", Q(remark=OuterRef("pk"))),
         (VoterRemark.objects.all(), "assessment", Q(written=OuterRef("pk"))),
     )
-    doubtful = Q(plan__process=Process.REVIEW)
+    unnamed = []
     for rows, subject, names_it in entries:
         answers = (model.objects.filter(names_it, assessment=OuterRef(subject)) for model in (Item, Decision))
-        problems = rows.filter(**{f"{subject}__in": lists}, is_problem=True)
-        doubtful |= Q(pk__in=problems.filter(*(~Exists(answer) for answer in answers)).values(subject))
-    return doubtful
+        problems = rows.filter(**{f"{subject}__plan__in": plans}, is_problem=True).order_by()
+        unnamed.append(problems.filter(*(~Exists(answer) for answer in answers)).values_list(subject, flat=True))
+    reviewed = Assessment.objects.filter(plan__in=plans, plan__process=Process.REVIEW).order_by()
+    return set(reviewed.values_list("pk", flat=True).union(*unnamed).order_by())

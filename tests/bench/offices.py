@@ -45,7 +45,7 @@ class Size(NamedTuple):
     seats: int
 
 
-USUAL = {"town": Size(reporting=10, seats=50), "county": Size(reporting=12, seats=250)}
+USUAL = {"town": Size(reporting=10, seats=50), "county": Size(reporting=10, seats=250)}
 STORIES = {
     "town": "coverage=every_year,opinions=visits,rectification=yes,objections=five_days",
     "county": "coverage=every_year,evaluators=committee,announce=on_the_spot,commends=yes,demanded=none",

@@ -12,7 +12,8 @@ from evaluation.base.cases.models import Case
 from evaluation.base.core.free_text.marks import without_marks
 from evaluation.base.roster.actions.enrol import Contact, add_departments
 from evaluation.base.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
-from evaluation.cycle.opinion.actions import Placing, arrange_opinions, release_opinions, reword_opinion
+from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
+from evaluation.cycle.opinion.actions.settling import release_opinions, reword_opinion
 from evaluation.cycle.opinion.marking import Marker
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.papers import visit_record, visits_of

@@ -9,7 +9,7 @@ from evaluation.base.core import jobs
 from evaluation.base.core.models import Job
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.queries.people import system_membership
-from evaluation.cycle.opinion.actions import carry_over_opinions
+from evaluation.cycle.opinion.actions.carrying import carry_over_opinions
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import taking_part
 from evaluation.cycle.plan.states import Stage

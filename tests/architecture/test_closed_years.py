@@ -26,7 +26,10 @@ from evaluation.cycle.meeting.actions.vote import AgreedOfficer
 from evaluation.cycle.meeting.actions.vote_steps import OfficerPin
 from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, Remark
-from evaluation.cycle.opinion.actions import Heard, OpinionRow, Placing, make_poster, post_opinion
+from evaluation.cycle.opinion.actions.arranging import Placing
+from evaluation.cycle.opinion.actions.collecting import Heard
+from evaluation.cycle.opinion.actions.importing import OpinionRow
+from evaluation.cycle.opinion.actions.posters import make_poster, post_opinion
 from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState

@@ -12,7 +12,8 @@ from django.urls import URLPattern, URLResolver, get_resolver, reverse
 from pytest_django import Settings
 
 from evaluation.base.roster.queries.people import system_membership
-from evaluation.cycle.opinion.actions import close_collection, look_up, make_poster, post_opinion
+from evaluation.cycle.opinion.actions.collecting import close_collection
+from evaluation.cycle.opinion.actions.posters import look_up, make_poster, post_opinion
 from evaluation.cycle.opinion.models import Opinion, OpinionPoster
 from evaluation.work.station.actions import concerns
 from evaluation.work.station.models import Concern

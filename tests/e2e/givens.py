@@ -5,7 +5,7 @@ from datetime import date
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from evaluation.cycle.opinion.actions import add_opinion
+from evaluation.cycle.opinion.actions.collecting import add_opinion
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
 from evaluation.cycle.report.models import DutyReport

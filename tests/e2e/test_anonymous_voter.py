@@ -3,7 +3,7 @@
 import pytest
 
 from evaluation.base.core.drawings import qr
-from evaluation.cycle.opinion.actions import make_poster
+from evaluation.cycle.opinion.actions.posters import make_poster
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.rectification.models import Item
 from tests.e2e.conftest import Opens

@@ -2,7 +2,8 @@
 
 import pytest
 
-from evaluation.cycle.opinion.actions import close_collection, make_poster
+from evaluation.cycle.opinion.actions.collecting import close_collection
+from evaluation.cycle.opinion.actions.posters import make_poster
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.actions.items import sign_off_item

@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.meeting.actions.run_sheet import do_step
 from evaluation.cycle.meeting.queries import open_step
-from evaluation.cycle.opinion.actions import make_poster, post_opinion
+from evaluation.cycle.opinion.actions.posters import make_poster, post_opinion
 from evaluation.cycle.opinion.queries import summary
 from evaluation.cycle.result.actions import acknowledge_result, feed_back
 from tests.e2e import problems

@@ -8,7 +8,7 @@ from django.urls import reverse
 from pypdf import PdfReader
 
 from evaluation.base.roster import requests
-from evaluation.cycle.opinion.actions import make_poster
+from evaluation.cycle.opinion.actions.posters import make_poster
 from evaluation.outcomes.public.actions import save_profile
 from tests.documents.test_photographs import photograph
 from tests.factories import make_assessment, make_plan, make_station

@@ -2,7 +2,7 @@
 
 import pytest
 
-from evaluation.cycle.opinion.actions import make_poster
+from evaluation.cycle.opinion.actions.posters import make_poster
 from evaluation.cycle.report.actions import save_draft
 from evaluation.cycle.report.models import DutyReport
 from tests.e2e.browser import barriers

@@ -18,7 +18,7 @@ from evaluation.base.roster.presenters.preview import SHOWN
 from evaluation.cycle.archive.models import Paper
 from evaluation.cycle.meeting.actions.prepare import create_meeting
 from evaluation.cycle.meeting.models import AgendaItem, Attendee
-from evaluation.cycle.opinion.actions import add_opinion
+from evaluation.cycle.opinion.actions.collecting import add_opinion
 from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.result.models import GradeCount, Result
 from evaluation.cycle.result.presenters.result import totals_of

@@ -16,7 +16,8 @@ from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.actions.run_sheet import add_remark
-from evaluation.cycle.opinion.actions import add_opinion, make_poster, post_opinion
+from evaluation.cycle.opinion.actions.collecting import add_opinion
+from evaluation.cycle.opinion.actions.posters import make_poster, post_opinion
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.actions.deciding import decide_problem
 from evaluation.cycle.rectification.actions.items import end_item, finish_item, hand_in_item, plan_item, sign_off_item

@@ -21,7 +21,8 @@ from evaluation.cycle.meeting.actions.add_vote import add_vote
 from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
 from evaluation.cycle.meeting.models import Fault, Meeting
 from evaluation.cycle.meeting.recorded import proposed_title
-from evaluation.cycle.opinion import actions as opinions
+from evaluation.cycle.opinion.actions.collecting import add_opinion, close_collection
+from evaluation.cycle.opinion.actions.settling import set_aside_opinion
 from evaluation.cycle.plan.actions.bare_names import TypedName
 from evaluation.cycle.plan.actions.choosing import choose_deputies
 from evaluation.cycle.plan.actions.creating import create_plan
@@ -186,7 +187,7 @@ class Afterwards:
             for opinion in about.opinions.filter(state="unread"):
                 release_opinion(opinion, self.clerk)
             if not self.plan.is_review:
-                opinions.close_collection(assessment=about, by=self.as_reviewer(about, day))
+                close_collection(assessment=about, by=self.as_reviewer(about, day))
         if self.plan.is_review:
             self._record_step("investigation", day, people=HOST, text="调查组听取了情况介绍，走访了6个乡镇。")
             self._record_step("opinions", day)
@@ -195,7 +196,7 @@ class Afterwards:
         day = self.story.heard_on
         by = recording(self.clerk, on=day)  # voters hand them in on paper, on every road
         nature = "problem" if is_problem else "praise"
-        return opinions.add_opinion(assessment=about, channel=channel, heard_on=day, text=text, nature=nature, by=by)
+        return add_opinion(assessment=about, channel=channel, heard_on=day, text=text, nature=nature, by=by)
 
     def _record_step(self, step: str, day: date, **written: str) -> None:
         record_steps(subjects=list(self.plan.assessments.all()), step=step, day=day, by=self.clerk, **written)
@@ -375,7 +376,7 @@ class WithSlips(Afterwards):
         kept = super().hear(about, channel, text, is_problem=is_problem)
         for typed, reason in ((text, "重复录入"), ("111", TEST_ENTRY)) if is_problem else ():
             needless = super().hear(about, channel, typed, is_problem=is_problem)
-            opinions.set_aside_opinion(opinion=needless, reason=reason, by=self.clerk)
+            set_aside_opinion(opinion=needless, reason=reason, by=self.clerk)
         return kept
 
     def hold(self, vote: Vote) -> None:

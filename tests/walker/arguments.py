@@ -51,7 +51,10 @@ from evaluation.cycle.meeting.actions.vote import AgreedOfficer, agree_scrutinee
 from evaluation.cycle.meeting.actions.ways_back import dismiss_officer
 from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, Remark, Speech
-from evaluation.cycle.opinion import actions as opinion
+from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
+from evaluation.cycle.opinion.actions.collecting import Heard, add_opinions
+from evaluation.cycle.opinion.actions.correcting import correct_opinion
+from evaluation.cycle.opinion.actions.importing import import_opinions
 from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.plan.actions import (
     assessments,
@@ -345,14 +348,14 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         notices.add_group_chat: {
             "address": "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=693a91f6-7000-4bc4-97a0-0ec2aaaa5aaa"
         },
-        opinion.add_opinions: {"heard": [opinion.Heard("visit", timezone.localdate(), "路灯不亮")]},
-        opinion.arrange_opinions: {"placings": [opinion.Placing([], Nature.PROBLEM, "路灯")]},
-        opinion.correct_opinion: {"text": "路灯不亮"},
+        add_opinions: {"heard": [Heard("visit", timezone.localdate(), "路灯不亮")]},
+        arrange_opinions: {"placings": [Placing([], Nature.PROBLEM, "路灯")]},
+        correct_opinion: {"text": "路灯不亮"},
         reword_raised: {"origin": _something_raised},
         settle_raised: {"origin": _something_raised, "settlement": Settlement(RaisedState.PASSED_ON, "problem")},
         split_raised: {"origin": _something_raised, "parts": ["路不平"]},
         add_comments: {"comments": lambda _row: [VoterRemark(text="多走访", state="unread")]},
-        opinion.import_opinions: {"rows": []},
+        import_opinions: {"rows": []},
         assessments.add_assessment: {"name": "路增补"},
         editing.add_step: {"name": "report_upward"},
         editing.drop_step: {"name": "report_upward"},

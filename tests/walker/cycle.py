@@ -25,7 +25,8 @@ from evaluation.cycle.meeting.actions.run_sheet import add_remark, add_speech, s
 from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import RemarkKind
-from evaluation.cycle.opinion import actions as opinion
+from evaluation.cycle.opinion.actions.collecting import close_collection
+from evaluation.cycle.opinion.actions.posters import make_poster
 from evaluation.cycle.opinion.models import Opinion, OpinionPoster
 from evaluation.cycle.plan.actions.assessments import defer_assessment
 from evaluation.cycle.plan.actions.choosing import choose_deputies
@@ -197,7 +198,7 @@ class Cycle:
     @cached_property
     def closed_assessment(self) -> Assessment:
         about = factories.make_assessment(self.plan, self.people.leader_mandate)
-        opinion.close_collection(assessment=about, by=self.by)
+        close_collection(assessment=about, by=self.by)
         return close_list(assessment=about, by=self.by)
 
     @cached_property
@@ -212,7 +213,7 @@ class Cycle:
 
     @cached_property
     def poster(self) -> OpinionPoster:
-        return opinion.make_poster(plan=self.plan, assessment=self.assessment, by=self.by)
+        return make_poster(plan=self.plan, assessment=self.assessment, by=self.by)
 
     @cached_property
     def opinion(self) -> Opinion:

@@ -14,7 +14,7 @@ from evaluation.base.core.recording import recording
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.archive.unfinished import unfinished
-from evaluation.cycle.opinion.actions import reword_opinion
+from evaluation.cycle.opinion.actions.settling import reword_opinion
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.scheme import implementation_plan
 from evaluation.cycle.rectification.actions.items import finish_item, plan_item

@@ -23,7 +23,7 @@ from evaluation.cycle.meeting.actions.attendees import fill_attendees, invite_at
 from evaluation.cycle.meeting.actions.change import correct_name
 from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
 from evaluation.cycle.meeting.attendees.invitees import Invitee
-from evaluation.cycle.opinion.actions import add_opinion, close_collection
+from evaluation.cycle.opinion.actions.collecting import add_opinion, close_collection
 from evaluation.cycle.plan.actions.bare_names import add_name
 from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.actions.tie_names import tie_names

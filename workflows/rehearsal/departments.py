@@ -8,7 +8,8 @@ from evaluation.base.roster.actions.enrol import Contact, add_departments
 from evaluation.cycle.archive.actions.issue_letter import issue_letter
 from evaluation.cycle.archive.letters.issuing import proposed_number
 from evaluation.cycle.meeting.actions.prepare import make_ready
-from evaluation.cycle.opinion.actions import add_opinion, release_opinions
+from evaluation.cycle.opinion.actions.collecting import add_opinion
+from evaluation.cycle.opinion.actions.settling import release_opinions
 from evaluation.cycle.plan.actions.bare_names import TypedName
 from evaluation.cycle.plan.actions.publishing import publish_plan, record_approval
 from evaluation.cycle.plan.papers.scheme import approving_body

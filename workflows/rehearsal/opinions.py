@@ -5,7 +5,9 @@ from itertools import cycle, islice
 from typing import TYPE_CHECKING
 
 from evaluation.base.roster.queries.people import system_membership
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
+from evaluation.cycle.opinion.actions.posters import post_opinion
+from evaluation.cycle.opinion.actions.settling import refer_opinion, release_opinions, reword_opinion, set_aside_opinion
 from evaluation.cycle.opinion.queries import topics_of_office
 from evaluation.cycle.opinion.states import TO_BE_READ, Nature
 from evaluation.cycle.opinion.topics.proposals import propose_topics
@@ -36,7 +38,7 @@ def fill_to_forty(world: World, about: Assessment) -> None:
     """By the poster. Several people say the same."""
     poster, system = about.posters.get(), system_membership(world.congress)
     for text in islice((*UNTIDY, *islice(cycle(IN_OTHER_WORDS), FORTY)), FORTY - about.opinions.count()):
-        actions.post_opinion(poster=poster, assessment=about, text=text, by=system)
+        post_opinion(poster=poster, assessment=about, text=text, by=system)
 
 
 def read_all(about: Assessment, by: Membership) -> None:
@@ -44,13 +46,13 @@ def read_all(about: Assessment, by: Membership) -> None:
     standing = []
     for opinion in about.opinions.filter(state__in=TO_BE_READ).select_related("topic"):
         if opinion.text == ACCUSATION:
-            actions.refer_opinion(opinion=opinion, body="镇纪委", by=by)
+            refer_opinion(opinion=opinion, body="镇纪委", by=by)
         elif opinion.text == ADVERT:
-            actions.set_aside_opinion(opinion=opinion, reason="与代表履职无关。", by=by)
+            set_aside_opinion(opinion=opinion, reason="与代表履职无关。", by=by)
         else:
             standing.append(opinion)
             if opinion.text == SIGNED:
-                actions.reword_opinion(opinion=opinion, text=UNSIGNED, by=by)
+                reword_opinion(opinion=opinion, text=UNSIGNED, by=by)
     proposals, topics = propose_topics(standing, topics_of_office(about.plan.congress_id)), defaultdict(list)
     for opinion in standing:
         if opinion.pk in proposals:
@@ -59,6 +61,6 @@ def read_all(about: Assessment, by: Membership) -> None:
     for members in topics.values():
         nature = Nature.PROBLEM if any(opinion.is_problem for opinion in members) else Nature.OTHER
         if title := proposals[members[0].pk].title_for(nature):
-            placings.append(actions.Placing([opinion.pk for opinion in members], nature, title))
-    actions.arrange_opinions(assessment=about, placings=placings, by=by)
-    actions.release_opinions(assessment=about, opinions=standing, by=by)
+            placings.append(Placing([opinion.pk for opinion in members], nature, title))
+    arrange_opinions(assessment=about, placings=placings, by=by)
+    release_opinions(assessment=about, opinions=standing, by=by)

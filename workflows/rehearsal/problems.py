@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from evaluation.base.core.codes import private_code_digest
 from evaluation.base.roster.accounts.demo_accounts import LOOK_UP_CODE
 from evaluation.base.roster.queries.people import system_membership
-from evaluation.cycle.opinion.actions import make_poster, post_opinion
+from evaluation.cycle.opinion.actions.posters import make_poster, post_opinion
 from evaluation.cycle.opinion.queries import last_look_up_day, opinions
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Stage

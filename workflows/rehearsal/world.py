@@ -38,7 +38,7 @@ from workflows.rehearsal.mishaps import Mishap, Mishaps, mandate_of
 
 if TYPE_CHECKING:
     from evaluation.base.roster.models import Congress, Deputy, Mandate, Membership
-    from evaluation.cycle.opinion.actions import Posted
+    from evaluation.cycle.opinion.actions.posters import Posted
     from evaluation.cycle.plan.models import Assessment, Plan
 
 

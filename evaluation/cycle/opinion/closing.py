@@ -11,7 +11,7 @@ from evaluation.base.core.audit import batched_events
 from evaluation.base.core.recording import THE_OFFICE, recording
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.collecting import close_collection
 from evaluation.cycle.opinion.queries import last_heard
 from evaluation.cycle.opinion.transitions import CLOSE
 from evaluation.cycle.plan.models import Assessment
@@ -29,7 +29,7 @@ def close_all(assessments: Sequence[Assessment], by: Membership, day: date | Non
             closer = by
             if by.role == Role.ORGANISER:
                 closer = recording(by, on=day or _last_day(about, assessments), owner=THE_OFFICE)
-            actions.close_collection(assessment=about, by=closer)
+            close_collection(assessment=about, by=closer)
 
 
 def _last_day(about: Assessment, others: Sequence[Assessment]) -> date:

@@ -26,7 +26,7 @@ from evaluation.base.roster.saving.undoing import Removal
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.names import meant_by
 from evaluation.base.table_reader.records import Reading
-from evaluation.cycle.opinion.actions import errors_in, homes_in, import_opinions
+from evaluation.cycle.opinion.actions.importing import errors_in, homes_in, import_opinions
 from evaluation.cycle.opinion.checks import check_open, clean_text
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import cited_among, is_cited

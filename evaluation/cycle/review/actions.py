@@ -23,7 +23,7 @@ from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
 from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import VotingBy
-from evaluation.cycle.opinion.actions import close_collection, reopen_collection
+from evaluation.cycle.opinion.actions.collecting import close_collection, reopen_collection
 from evaluation.cycle.opinion.queries import not_closed
 from evaluation.cycle.opinion.transitions import REOPEN
 from evaluation.cycle.plan.actions.bare_names import TypedName

@@ -3,7 +3,8 @@
 from datetime import date
 from typing import Any
 
-from evaluation.cycle.opinion.actions import add_opinion, make_poster
+from evaluation.cycle.opinion.actions.collecting import add_opinion
+from evaluation.cycle.opinion.actions.posters import make_poster
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 

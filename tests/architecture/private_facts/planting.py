@@ -18,7 +18,8 @@ from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.archive.actions.final_versions import upload_final
 from evaluation.cycle.archive.actions.seal_bundle import ask_for_kit
 from evaluation.cycle.archive.actions.supplements import file_supplement
-from evaluation.cycle.opinion.actions import add_opinion, refer_opinion, reword_opinion, set_aside_opinion
+from evaluation.cycle.opinion.actions.collecting import add_opinion
+from evaluation.cycle.opinion.actions.settling import refer_opinion, reword_opinion, set_aside_opinion
 from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import rules_of

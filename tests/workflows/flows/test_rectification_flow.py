@@ -9,7 +9,7 @@ from lxml import html
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.models import AgendaItem, Remark
-from evaluation.cycle.opinion.actions import add_opinion, close_collection
+from evaluation.cycle.opinion.actions.collecting import add_opinion, close_collection
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.rectification.actions.items import (
     hand_in_item,

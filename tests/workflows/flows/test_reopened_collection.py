@@ -6,7 +6,7 @@ from evaluation.base.core.audit import log_event
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import MeetingState
-from evaluation.cycle.opinion.actions import close_collection, reopen_collection
+from evaluation.cycle.opinion.actions.collecting import close_collection, reopen_collection
 from evaluation.cycle.opinion.errors import CollectionPast
 from evaluation.cycle.plan.models import Assessment, Plan
 from tests.people import People

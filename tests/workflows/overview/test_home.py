@@ -12,7 +12,7 @@ from django.utils.timezone import localdate, now
 
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.opinion.actions import close_collection
+from evaluation.cycle.opinion.actions.collecting import close_collection
 from evaluation.cycle.plan.actions.choosing import choose_deputies
 from evaluation.cycle.plan.actions.creating import copy_plan, create_plan
 from evaluation.cycle.plan.actions.editing import edit_plan

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.meeting.models import AgendaItem, Meeting
-from evaluation.cycle.opinion.actions import make_poster, post_opinion
+from evaluation.cycle.opinion.actions.posters import make_poster, post_opinion
 from tests.factories import make_assessment, make_plan, released
 
 pytestmark = pytest.mark.slow

@@ -10,7 +10,7 @@ from evaluation.base.table_reader.common_columns import DAY, DEPUTY
 from evaluation.base.table_reader.findings import Severity
 from evaluation.base.table_reader.layouts import Column, Layout, read_text, read_yes
 from evaluation.base.table_reader.records import ListReader, Reading, Record, read_records
-from evaluation.cycle.opinion.actions import OpinionRow
+from evaluation.cycle.opinion.actions.importing import OpinionRow
 from evaluation.cycle.opinion.rules import says_nothing
 from evaluation.cycle.opinion.states import NATURE_WORDS, Channel, Nature
 from evaluation.cycle.opinion.topics.proposing import topic_list

@@ -27,7 +27,7 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.base.roster.views.table_imports import receive_table
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions import collecting as collecting_actions
 from evaluation.cycle.opinion.closing import close_all
 from evaluation.cycle.opinion.forms import ListForm, OpinionForm
 from evaluation.cycle.opinion.importers import OpinionsImporter
@@ -111,7 +111,7 @@ def add_opinion(request: MemberRequest) -> HttpResponse:
 
     return answer(
         request,
-        actions.add_opinion,
+        collecting_actions.add_opinion,
         OpinionForm(posted(request), request.FILES or None, by=request.membership, initial=request.GET.dict()),
         template="opinion/add_opinion.html",
         facts={"is_open": request.method == "POST" or collectable(request.membership).exists()},
@@ -190,7 +190,7 @@ def close_collection(request: MemberRequest, code: str) -> HttpResponse:
     assessment = reviewed_assessment(request, code)
     return answer(
         request,
-        partial(actions.close_collection, assessment=assessment),
+        partial(collecting_actions.close_collection, assessment=assessment),
         offer_recording(forms.Form(request.POST), request, CLOSE, assessment),
         template=partial(_moderation_page, request, assessment),
         name="close",
@@ -217,7 +217,7 @@ def reopen_collection(request: MemberRequest, code: str) -> HttpResponse:
     assessment = reviewed_assessment(request, code)
     return answer(
         request,
-        partial(actions.reopen_collection, assessment=assessment),
+        partial(collecting_actions.reopen_collection, assessment=assessment),
         ReasonForm(request.POST),
         template=partial(_moderation_page, request, assessment),
         name="reopen",

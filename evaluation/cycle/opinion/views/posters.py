@@ -19,7 +19,7 @@ from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.office import organiser_of
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.requests import MemberRequest, name_office, printed_address
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions import posters as poster_actions
 from evaluation.cycle.opinion.forms import PostForm
 from evaluation.cycle.opinion.models import OpinionPoster
 from evaluation.cycle.opinion.queries import (
@@ -41,7 +41,7 @@ _NAMES_ON_POSTER = 3
 @require_POST
 def make_poster(request: MemberRequest, code: str) -> HttpResponse:
     assessment = reviewed_assessment(request, code)
-    poster = assessment.posters.filter(closed_at=None).first() or actions.make_poster(
+    poster = assessment.posters.filter(closed_at=None).first() or poster_actions.make_poster(
         plan=assessment.plan, assessment=assessment, by=request.membership
     )
     return redirect("poster", poster.code)
@@ -52,7 +52,7 @@ def make_plan_poster(request: MemberRequest, code: str) -> HttpResponse:
     """One poster for all deputies. The voter chooses among them on the form."""
     plan = reviewed_plan(request, code)
     hanging = plan.posters.filter(assessment=None, constituency=None, closed_at=None).first()
-    return redirect("poster", (hanging or actions.make_poster(plan=plan, by=request.membership)).code)
+    return redirect("poster", (hanging or poster_actions.make_poster(plan=plan, by=request.membership)).code)
 
 
 def _own_poster(request: MemberRequest, code: str) -> OpinionPoster:
@@ -69,7 +69,7 @@ def _own_poster(request: MemberRequest, code: str) -> OpinionPoster:
 @require_POST
 def show_reports(request: MemberRequest, code: str) -> HttpResponse:
     shown = request.POST.get("shown") == "yes"
-    actions.show_reports(poster=_own_poster(request, code), shown=shown, by=request.membership)
+    poster_actions.show_reports(poster=_own_poster(request, code), shown=shown, by=request.membership)
     return redirect("poster", code)
 
 
@@ -122,7 +122,8 @@ def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
     poster = open_poster(code)
     about = open_about(poster) if poster else []
     form = PostForm(posted(request), about=about)
-    if form.is_bound and (earlier := actions.posted_before(form.sending_key)):  # also once the collection is closed
+    # also once the collection is closed
+    if form.is_bound and (earlier := poster_actions.posted_before(form.sending_key)):
         return _receipt(request, earlier, _posters_to_go_on(poster, about))
     if poster is None or not about:  # the words of somebody who was still writing are shown once more, to be copied
         return render(request, "opinion/poster_closed.html", {"text": request.POST.get("text", "")}, status=410)
@@ -131,7 +132,7 @@ def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
     last_day = due_on(poster.plan, Stage.OPINIONS)
     return answer_form(
         request,
-        lambda **typed: actions.post_opinion(poster=poster, by=system_membership(poster.plan.congress), **typed),
+        lambda **typed: poster_actions.post_opinion(poster=poster, by=system_membership(poster.plan.congress), **typed),
         form,
         template="opinion/post_opinion.html",
         facts=lambda: {
@@ -152,7 +153,7 @@ def _posters_to_go_on(poster: OpinionPoster | None, about: list[Assessment]) -> 
     return [poster] if len(about) > 1 else other_posters(poster)
 
 
-def _receipt(request: HttpRequest, sent: actions.Posted, others: Sequence[OpinionPoster]) -> HttpResponse:
+def _receipt(request: HttpRequest, sent: poster_actions.Posted, others: Sequence[OpinionPoster]) -> HttpResponse:
     """The code travels in a form or behind the # of an address, so it reaches no log."""
     code, plan = sent.private_code, sent.opinion.assessment.plan
     name_office(request, plan.congress)

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from documents.forms.answering import posted
 from evaluation.base.core.views import answer, only_who_may
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions import arranging
 from evaluation.cycle.opinion.forms import OwnTopicForm
 from evaluation.cycle.opinion.models import OwnTopic
 from evaluation.cycle.opinion.queries import topics_of_office
@@ -28,7 +28,7 @@ def opinion_topics(request: MemberRequest) -> HttpResponse:
     changed = next((topic for topic in own if topic.title == title), None)
     return answer(
         request,
-        partial(actions.add_topic_words, congress=congress, replaces=changed.title if changed else ""),
+        partial(arranging.add_topic_words, congress=congress, replaces=changed.title if changed else ""),
         OwnTopicForm(posted(request), initial={"title": title, "words": changed.words if changed else ""}),
         template="opinion/topics.html",
         facts={"own": own, "usual": topic_list().topics, "all": topics_of_office(congress.pk).topics},
@@ -41,6 +41,6 @@ def opinion_topics(request: MemberRequest) -> HttpResponse:
 @only_who_may(ADD_WORDS)
 def remove_topic_words(request: MemberRequest) -> HttpResponse:
     by = request.membership
-    actions.remove_topic_words(congress=by.congress, title=request.POST.get("title", "").replace("\0", ""), by=by)
+    arranging.remove_topic_words(congress=by.congress, title=request.POST.get("title", "").replace("\0", ""), by=by)
     messages.success(request, _("The words were removed. Groups that were saved stay as they are."))
     return redirect("opinion_topics")

@@ -12,7 +12,7 @@ from evaluation.base.core.todos import refresh
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.opinion.actions import look_up
+from evaluation.cycle.opinion.actions.posters import look_up
 from evaluation.cycle.opinion.errors import YearOver
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment

@@ -17,8 +17,8 @@ from documents.forms.answering import answer_form, posted
 from evaluation.base.core.texts import bare
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.requests import name_office
-from evaluation.cycle.opinion.actions import look_up as opinion_of
-from evaluation.cycle.opinion.actions import parts_of
+from evaluation.cycle.opinion.actions.posters import look_up as opinion_of
+from evaluation.cycle.opinion.actions.posters import parts_of
 from evaluation.cycle.opinion.errors import UnknownCode
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import TO_CARRY, deputy_in_office, last_look_up_day, later_copies

@@ -12,7 +12,7 @@ from django.utils.translation import pgettext_lazy
 from documents.forms.fields import ReasonField
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.settling import put_back_opinion, refer_opinion, set_aside_opinion
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import TO_CARRY, handler, put_off_in_archive
 from evaluation.cycle.opinion.states import OpinionState
@@ -47,11 +47,11 @@ class LateRow(SheetRow):
         outcome = self.cleaned_data["outcome"]
         reason = Settlement(outcome or RaisedState.WAITING, reason=self.cleaned_data["reason"]).checked_reason()
         if outcome == RaisedState.REFERRED:
-            actions.refer_opinion(opinion=self.item, body=reason, by=by)
+            refer_opinion(opinion=self.item, body=reason, by=by)
         elif outcome == RaisedState.SET_ASIDE:
-            actions.set_aside_opinion(opinion=self.item, reason=reason, by=by)
+            set_aside_opinion(opinion=self.item, reason=reason, by=by)
         else:
-            actions.put_back_opinion(opinion=self.item, by=by)
+            put_back_opinion(opinion=self.item, by=by)
 
 
 class LateSheet(Sheet):

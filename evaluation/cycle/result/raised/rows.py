@@ -22,7 +22,9 @@ from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.actions.run_sheet import add_remark, change_remark
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.meeting.states import RemarkKind
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.collecting import Heard
+from evaluation.cycle.opinion.actions.correcting import correct_opinion
+from evaluation.cycle.opinion.actions.settling import restore_opinion
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.rules import LONGEST_CELL, NO_OPINION, says_nothing
 from evaluation.cycle.opinion.sheets.columns import CHANNELS, NATURE, OPINIONS
@@ -291,7 +293,7 @@ class OpinionSheetRow(SheetRow):
             split_raised(assessment=about, origin=origin, parts=typed["parts"], by=by)
         self._correct(origin, by)
         if isinstance(origin, Opinion) and raised.shares_wording and settlement.state == WAITING:
-            actions.restore_opinion(opinion=origin, by=by)
+            restore_opinion(opinion=origin, by=by)
         self._settle(about, origin, settlement, by)
         if settlement.state in {REFERRED, SET_ASIDE}:
             self.sheet.still_listed += bool(_listed_as(origin))
@@ -335,7 +337,7 @@ class OpinionSheetRow(SheetRow):
             )
         elif isinstance(origin, Opinion) and changed & {"channel", "day", "place"}:
             details = {"channel": typed["channel"], "heard_on": typed.get("day"), "place": typed.get("place")}
-            actions.correct_opinion(opinion=origin, by=by, **details)
+            correct_opinion(opinion=origin, by=by, **details)
 
     def _add(self, typed: dict[str, Any], settlement: Settlement, by: Membership) -> None:
         if typed["channel"] in IN_THE_HALL:
@@ -353,13 +355,13 @@ class OpinionSheetRow(SheetRow):
                 self._settle_new(opinion, settled, by)
 
     @cached_property
-    def heard(self) -> list[actions.Heard]:
+    def heard(self) -> list[Heard]:
         """Return the new opinions of this row, one for each part. The sheet writes all of a deputy at once."""
         typed = self.cleaned_data
         if self.item or typed["channel"] in {*IN_THE_HALL, BALLOT}:
             return []
         day, place = typed.get("day") or timezone.localdate(), typed.get("place") or ""
-        first = actions.Heard(typed["channel"], day, typed["text"], place, self._settlement().nature)
+        first = Heard(typed["channel"], day, typed["text"], place, self._settlement().nature)
         return [first, *(replace(first, text=part, nature="") for part in typed["parts"])]
 
     def _settle_new(self, opinion: Opinion, settlement: Settlement, by: Membership) -> None:

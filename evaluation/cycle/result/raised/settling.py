@@ -15,7 +15,16 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.models import AgendaItem, Remark
 from evaluation.cycle.meeting.states import MeetingState
-from evaluation.cycle.opinion import actions, checks
+from evaluation.cycle.opinion import checks
+from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
+from evaluation.cycle.opinion.actions.correcting import correct_opinion
+from evaluation.cycle.opinion.actions.settling import (
+    put_back_opinion,
+    refer_opinion,
+    release_opinions,
+    reword_opinion,
+    set_aside_opinion,
+)
 from evaluation.cycle.opinion.errors import BodyMissing, BuiltOn, NotCollected, ReasonMissing
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import handler, is_cited, raw_reader
@@ -90,11 +99,11 @@ def settle(*, assessment: Assessment, origin: Origin, settlement: Settlement, by
         settle_raised(assessment=assessment, origin=origin, settlement=settlement, by=by)
 
 
-def renaming(opinion: Opinion, nature: str) -> actions.Placing | None:
+def renaming(opinion: Opinion, nature: str) -> Placing | None:
     """Return what gives the opinion this nature and takes it out of its topic, or None if it has that nature."""
     if all(getattr(opinion, name) == value for name, value in fields_of(nature).items()):
         return None
-    return actions.Placing([opinion.pk], Nature(nature), stand_alone=bool(opinion.topic_id))
+    return Placing([opinion.pk], Nature(nature), stand_alone=bool(opinion.topic_id))
 
 
 def _settle_opinion(opinion: Opinion, settlement: Settlement, by: Membership) -> None:
@@ -102,21 +111,21 @@ def _settle_opinion(opinion: Opinion, settlement: Settlement, by: Membership) ->
     is_renamed = renaming(opinion, settlement.nature) is not None
     is_changed = is_renamed or settlement.wording or about != opinion.assessment or settlement.state != REFERRED
     if opinion.state == OpinionState.SET_ASIDE or (opinion.state == OpinionState.REFERRED and is_changed):
-        opinion = actions.put_back_opinion(opinion=opinion, by=by)
+        opinion = put_back_opinion(opinion=opinion, by=by)
     if about != opinion.assessment:
-        opinion = actions.correct_opinion(opinion=opinion, assessment=about, by=by)
+        opinion = correct_opinion(opinion=opinion, assessment=about, by=by)
     if placing := renaming(opinion, settlement.nature):
-        actions.arrange_opinions(assessment=about, placings=[placing], by=by)
+        arrange_opinions(assessment=about, placings=[placing], by=by)
     if settlement.wording:
-        opinion = actions.reword_opinion(opinion=opinion, text=settlement.wording, by=by)
+        opinion = reword_opinion(opinion=opinion, text=settlement.wording, by=by)
     if settlement.state == REFERRED:
-        actions.refer_opinion(opinion=opinion, body=reason, by=by)
+        refer_opinion(opinion=opinion, body=reason, by=by)
     elif settlement.state == SET_ASIDE:
-        actions.set_aside_opinion(opinion=opinion, reason=reason, by=by)
+        set_aside_opinion(opinion=opinion, reason=reason, by=by)
     elif settlement.state == PASSED_ON:
-        actions.release_opinions(assessment=about, opinions=[opinion], by=by)
+        release_opinions(assessment=about, opinions=[opinion], by=by)
     elif not opinion.is_waiting:
-        actions.put_back_opinion(opinion=opinion, by=by)
+        put_back_opinion(opinion=opinion, by=by)
 
 
 @action(SETTLE_RAISED)

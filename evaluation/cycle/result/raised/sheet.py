@@ -17,7 +17,9 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Attendee, Remark
 from evaluation.cycle.meeting.transitions import ADD_REMARK
-from evaluation.cycle.opinion.actions import Placing, add_opinions, arrange_opinions, release_opinions
+from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
+from evaluation.cycle.opinion.actions.collecting import add_opinions
+from evaluation.cycle.opinion.actions.settling import release_opinions
 from evaluation.cycle.opinion.closing import close_all
 from evaluation.cycle.opinion.marking import Marker, markers_of
 from evaluation.cycle.opinion.models import Opinion

@@ -9,7 +9,7 @@ from django.urls import reverse
 from evaluation.base.roster.actions.mandates import add_deputy
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.states import Level
-from evaluation.cycle.opinion.actions import OpinionRow, import_opinions
+from evaluation.cycle.opinion.actions.importing import OpinionRow, import_opinions
 from evaluation.cycle.opinion.errors import RowErrors
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.report.actions import save_draft, submit_report

@@ -12,15 +12,9 @@ from evaluation.base.core.errors import ReasonMissing
 from evaluation.base.roster.errors import NotAllowed, NotYourself
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.queries.people import system_membership
-from evaluation.cycle.opinion.actions import (
-    OpinionRow,
-    add_opinion,
-    close_collection,
-    import_opinions,
-    make_poster,
-    post_opinion,
-    reopen_collection,
-)
+from evaluation.cycle.opinion.actions.collecting import add_opinion, close_collection, reopen_collection
+from evaluation.cycle.opinion.actions.importing import OpinionRow, import_opinions
+from evaluation.cycle.opinion.actions.posters import make_poster, post_opinion
 from evaluation.cycle.opinion.errors import CollectionClosed, CollectionOpen, CollectionPast, RowErrors
 from evaluation.cycle.opinion.models import CollectionClosing, Opinion, OpinionPoster
 from evaluation.cycle.opinion.presenters import OpinionsPage

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from evaluation.base.core.audit import log_event
 from evaluation.cycle.archive.models import Paper
-from evaluation.cycle.opinion.actions import close_collection
+from evaluation.cycle.opinion.actions.collecting import close_collection
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.rectification.models import Item

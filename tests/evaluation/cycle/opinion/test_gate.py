@@ -10,7 +10,10 @@ from django.urls import reverse
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.collecting import add_opinion, close_collection
+from evaluation.cycle.opinion.actions.importing import OpinionRow, import_opinions
+from evaluation.cycle.opinion.actions.posters import make_poster, post_opinion
+from evaluation.cycle.opinion.actions.settling import release_opinions, reword_opinion
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.navigation import search
 from evaluation.cycle.opinion.queries import released_about, summary
@@ -30,19 +33,19 @@ def about(people: People) -> Assessment:
 
 
 def heard(about: Assessment, by: Membership, text: str, channel: str = "visit") -> Opinion:
-    return actions.add_opinion(
+    return add_opinion(
         assessment=about, channel=channel, heard_on=DAY, text=text, place="王桂兰家", is_problem=True, by=by
     )
 
 
 def by_every_way(about: Assessment, people: People) -> list[Opinion]:
-    poster = actions.make_poster(plan=about.plan, assessment=about, by=people.insider)
-    row = actions.OpinionRow(2, "唐小溪", "forum", DAY, f"{SAID}。")
+    poster = make_poster(plan=about.plan, assessment=about, by=people.insider)
+    row = OpinionRow(2, "唐小溪", "forum", DAY, f"{SAID}。")
     return [
-        actions.post_opinion(poster=poster, assessment=about, text=SAID, by=system_membership(people.town)).opinion,
+        post_opinion(poster=poster, assessment=about, text=SAID, by=system_membership(people.town)).opinion,
         heard(about, people.collector, SAID),
         heard(about, people.insider, SAID, "forum"),
-        *actions.import_opinions(plan=about.plan, rows=[row], by=people.insider),
+        *import_opinions(plan=about.plan, rows=[row], by=people.insider),
     ]
 
 
@@ -61,9 +64,9 @@ def test_deputy_and_papers_get_nothing_and_then_the_released_wording(about, peop
 
 
 def test_a_number_is_masked_even_if_the_office_leaves_it(about: Assessment, people: People) -> None:
-    opinion = actions.reword_opinion(opinion=heard(about, people.collector, SAID), text=SAID, by=people.insider)
+    opinion = reword_opinion(opinion=heard(about, people.collector, SAID), text=SAID, by=people.insider)
     assert summary(about) == []
-    actions.release_opinions(assessment=about, opinions=[opinion], by=people.insider)
+    release_opinions(assessment=about, opinions=[opinion], by=people.insider)
     assert summary(about) == [("我是三组的王桂兰，电话×××，唐小溪没管路灯", 1)]
 
 
@@ -90,24 +93,24 @@ def test_the_office_is_told_for_as_long_as_opinions_wait(about, people, signed_i
         return "审核整理群众意见" in signed_in(who).get("/").text
 
     opinion = heard(about, people.collector, "路灯坏了")
-    actions.close_collection(assessment=about, by=people.insider)
+    close_collection(assessment=about, by=people.insider)
     assert [is_asked(who) for who in (people.insider, people.other_leader, people.deputy)] == [True, False, False]
-    actions.release_opinions(assessment=about, opinions=[opinion], by=people.insider)
+    release_opinions(assessment=about, opinions=[opinion], by=people.insider)
     assert not is_asked(people.insider)
 
 
 @pytest.mark.slow
 def test_a_reworded_opinion_is_not_imported_again_and_a_long_one_holds_up_no_list(about, people) -> None:
-    rows = [actions.OpinionRow(2, "唐小溪", "visit", DAY, text) for text in (SAID, SAID, "长话" * 3000)]
-    made = actions.import_opinions(plan=about.plan, rows=rows, by=people.insider)
+    rows = [OpinionRow(2, "唐小溪", "visit", DAY, text) for text in (SAID, SAID, "长话" * 3000)]
+    made = import_opinions(plan=about.plan, rows=rows, by=people.insider)
     assert [len(opinion.text) for opinion in made] == [len(SAID), len(SAID), 6000]
     for opinion in made:
         release_opinion(opinion, people.insider)
-    assert actions.import_opinions(plan=about.plan, rows=rows, by=people.insider) == []
+    assert import_opinions(plan=about.plan, rows=rows, by=people.insider) == []
 
 
 def test_a_long_text_on_the_form_is_neither_cut_off_nor_lost(about: Assessment, people: People) -> None:
-    address = reverse("post_opinion", args=[actions.make_poster(plan=about.plan, by=people.insider).code])
+    address = reverse("post_opinion", args=[make_poster(plan=about.plan, by=people.insider).code])
     answer = Client().post(address, {"assessment": about.pk, "text": "长话" * 1001})
     assert answer.status_code == 422
     assert "长话" * 1001 in answer.text
@@ -126,7 +129,7 @@ def test_a_long_text_on_the_form_is_neither_cut_off_nor_lost(about: Assessment, 
 )
 def test_the_place_does_not_give_back_an_address_that_was_masked(about, people, channel, text, place, printed) -> None:
     by = people.insider
-    opinion = actions.add_opinion(assessment=about, channel=channel, heard_on=DAY, text=text, place=place, by=by)
+    opinion = add_opinion(assessment=about, channel=channel, heard_on=DAY, text=text, place=place, by=by)
     release_opinion(opinion, by)
     [record] = [*visit_records(about), *forum_records(about.plan)]
     assert record.place == printed

@@ -9,7 +9,7 @@ from django.utils import timezone
 from documents.papers import render
 from evaluation.base.table_reader.records import read_records
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.collecting import add_opinion
 from evaluation.cycle.opinion.forms import OpinionForm
 from evaluation.cycle.opinion.sheets.columns import OPINIONS, rows_of
 from evaluation.cycle.rectification.problems.account import account_of
@@ -42,7 +42,7 @@ def test_a_suggestion_on_the_sheet_reaches_the_letter_the_measures_and_the_repor
 
 def test_a_general_opinion_is_in_the_letter_and_the_figures_add_up(about, people):
     for text, nature in (("路灯不亮", "problem"), ("热心", "praise"), ("今年雨水多", "other"), ("未经审核", "other")):
-        opinion = actions.add_opinion(
+        opinion = add_opinion(
             assessment=about, channel="visit", heard_on=date(2026, 11, 8), text=text, nature=nature, by=people.insider
         )
         if text != "未经审核":

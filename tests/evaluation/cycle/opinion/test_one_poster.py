@@ -7,7 +7,8 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.collecting import close_collection
+from evaluation.cycle.opinion.actions.posters import make_poster
 from evaluation.cycle.opinion.models import Opinion, OpinionPoster
 from evaluation.cycle.report.models import DutyReport, ReportVersion
 from tests.factories import make_assessment, make_plan
@@ -41,16 +42,16 @@ def test_one_poster_names_all_and_takes_opinions_about_each(deputies, people, si
 
 def test_the_form_about_one_deputy_leads_to_the_others(deputies, people):
     plan, by = deputies[0].plan, people.insider
-    first, second = (actions.make_poster(plan=plan, assessment=about, by=by) for about in deputies)
+    first, second = (make_poster(plan=plan, assessment=about, by=by) for about in deputies)
     assert form_of(second) in Client().get(form_of(first)).text
-    joint = actions.make_poster(plan=plan, by=by)
+    joint = make_poster(plan=plan, by=by)
     assert form_of(joint) in Client().get(form_of(first)).text
-    actions.close_collection(assessment=deputies[1], by=by)
+    close_collection(assessment=deputies[1], by=by)
     assert 'href="/say/' not in Client().get(form_of(first)).text
 
 
 def test_an_accepted_report_is_shown_while_the_office_wants_and_opinions_are_taken(deputies, people, signed_in):
-    clerk, poster = signed_in(people.insider), actions.make_poster(plan=deputies[0].plan, by=people.insider)
+    clerk, poster = signed_in(people.insider), make_poster(plan=deputies[0].plan, by=people.insider)
     report = DutyReport.objects.create(assessment=deputies[0], state="accepted")
     report.accepted = ReportVersion.objects.create(
         report=report,
@@ -78,7 +79,7 @@ def test_an_accepted_report_is_shown_while_the_office_wants_and_opinions_are_tak
     press("停止公开")
     assert offered() == [(False, 404)] * 2
     press("向扫码的群众公开")
-    actions.close_collection(assessment=deputies[0], by=people.insider)
+    close_collection(assessment=deputies[0], by=people.insider)
     assert offered() == [(False, 404)] * 2
 
 
@@ -86,5 +87,5 @@ def test_an_accepted_report_is_shown_while_the_office_wants_and_opinions_are_tak
 def test_a_voter_is_told_that_the_day_on_the_poster_has_passed(deputies, people, days_ago, is_told):
     plan, day = deputies[0].plan, timezone.localdate() - timedelta(days=days_ago)
     plan.schedule.filter(stage="opinions").update(starts_on=day, due_on=day)
-    page = Client().get(form_of(actions.make_poster(plan=plan, by=people.insider))).text
+    page = Client().get(form_of(make_poster(plan=plan, by=people.insider))).text
     assert ("截止日期" in page, 'name="text"' in page) == (is_told, True)

@@ -8,16 +8,10 @@ from evaluation.base.core.models import AuditEvent
 from evaluation.base.roster.errors import NotAllowed, NotYourself
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.queries.people import system_membership
-from evaluation.cycle.opinion.actions import (
-    OpinionRow,
-    add_opinion,
-    close_collection,
-    import_opinions,
-    look_up,
-    make_poster,
-    post_opinion,
-    set_aside_opinion,
-)
+from evaluation.cycle.opinion.actions.collecting import add_opinion, close_collection
+from evaluation.cycle.opinion.actions.importing import OpinionRow, import_opinions
+from evaluation.cycle.opinion.actions.posters import look_up, make_poster, post_opinion
+from evaluation.cycle.opinion.actions.settling import set_aside_opinion
 from evaluation.cycle.opinion.checks import clean_text
 from evaluation.cycle.opinion.errors import (
     ChannelNotInPlan,

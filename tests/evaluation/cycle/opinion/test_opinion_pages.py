@@ -12,7 +12,9 @@ from openpyxl import Workbook
 
 from evaluation.base.roster.models import Membership, TableImport
 from evaluation.base.roster.queries.people import system_membership
-from evaluation.cycle.opinion.actions import add_opinion, make_poster, post_opinion, set_aside_opinion
+from evaluation.cycle.opinion.actions.collecting import add_opinion
+from evaluation.cycle.opinion.actions.posters import make_poster, post_opinion
+from evaluation.cycle.opinion.actions.settling import set_aside_opinion
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import summary
 from evaluation.cycle.plan.models import Assessment

@@ -11,7 +11,9 @@ from evaluation.base.core.pages.asks import asked_of
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.unfinished import unfinished
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.collecting import close_collection
+from evaluation.cycle.opinion.actions.posters import Posted, make_poster, post_opinion
+from evaluation.cycle.opinion.actions.settling import release_opinions, set_aside_opinion
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
 from tests.evaluation.cycle.opinion.reading import answer_late, sheet
@@ -27,9 +29,9 @@ def about(people: People) -> Assessment:
     return make_assessment(make_plan(people.town, channels=["visit", "web"]), people.deputy_mandate)
 
 
-def post(about: Assessment, people: People) -> actions.Posted:
-    poster = actions.make_poster(plan=about.plan, assessment=about, by=people.insider)
-    return actions.post_opinion(poster=poster, assessment=about, text="路灯坏了", by=system_membership(people.town))
+def post(about: Assessment, people: People) -> Posted:
+    poster = make_poster(plan=about.plan, assessment=about, by=people.insider)
+    return post_opinion(poster=poster, assessment=about, text="路灯坏了", by=system_membership(people.town))
 
 
 @pytest.mark.slow
@@ -42,7 +44,7 @@ def test_sealing_names_an_unread_opinion_and_a_poster_that_takes_more(about: Ass
     assert about.subject.name in unread
     assert about.subject.name in poster
     release_opinion(opinion, people.insider)
-    actions.close_collection(assessment=about, by=people.insider)
+    close_collection(assessment=about, by=people.insider)
     assert unfinished(about.plan) == before
 
 
@@ -63,16 +65,16 @@ def test_one_that_waits_in_a_sealed_year_is_still_asked_for_and_answered(
     answer_late(clerk, opinion)
     assert Opinion.objects.get(pk=opinion.pk).is_waiting
     with pytest.raises(Refusal):
-        actions.set_aside_opinion(opinion=counted, reason="重复", by=people.insider)
+        set_aside_opinion(opinion=counted, reason="重复", by=people.insider)
     with pytest.raises(Refusal):
-        actions.release_opinions(assessment=about, opinions=[posted.opinion], by=people.insider)
+        release_opinions(assessment=about, opinions=[posted.opinion], by=people.insider)
 
 
 @pytest.mark.parametrize("channels", [["web"], ["web", "telephone"]])
 def test_a_poster_invites_calls_only_if_the_plan_records_them(people: People, signed_in: SignedIn, channels: list[str]):
     Congress.objects.update(phone="0710-5550101")
     about = make_assessment(make_plan(people.town, channels=channels), people.deputy_mandate)
-    poster = actions.make_poster(plan=about.plan, assessment=about, by=people.insider)
+    poster = make_poster(plan=about.plan, assessment=about, by=people.insider)
     sheet = signed_in(people.insider).get(reverse("poster_picture", args=[poster.code, "svg"]))
     assert ("5550101" in sheet.text) == ("telephone" in channels)
 

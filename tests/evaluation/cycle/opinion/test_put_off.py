@@ -17,7 +17,8 @@ from evaluation.cycle.archive.actions.seal_bundle import correct_bundle
 from evaluation.cycle.archive.errors import NothingToCorrect
 from evaluation.cycle.archive.models import Bundle
 from evaluation.cycle.archive.unfinished import unfinished
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.carrying import carry_over_opinions
+from evaluation.cycle.opinion.actions.settling import put_back_opinion, refer_opinion, set_aside_opinion
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import problems_put_off, summary
 from evaluation.cycle.plan.models import Assessment, Plan
@@ -111,24 +112,24 @@ def test_a_referral_that_an_earlier_release_stored_stays_one(opinion, people):
 
 def test_its_release_is_not_taken_back(opinion, people):
     with pytest.raises(Refusal):
-        actions.put_back_opinion(opinion=opinion, by=people.insider)
+        put_back_opinion(opinion=opinion, by=people.insider)
 
 
 def refer(opinion, by):
-    actions.refer_opinion(opinion=opinion, body=BODY, by=by)
+    refer_opinion(opinion=opinion, body=BODY, by=by)
 
 
 def set_aside(opinion, by):
-    actions.set_aside_opinion(opinion=opinion, reason="重复", by=by)
+    set_aside_opinion(opinion=opinion, reason="重复", by=by)
 
 
 @pytest.mark.parametrize("settle", [refer, set_aside])
 def test_it_is_either_settled_or_carried_over(opinion, people, settle):
     later = make_assessment(make_plan(people.town, year=opinion.assessment.plan.year + 1), people.deputy_mandate)
     settle(opinion, people.insider)
-    assert not actions.carry_over_opinions(assessments=[later], by=people.insider)
-    actions.put_back_opinion(opinion=opinion, by=people.insider)
-    assert actions.carry_over_opinions(assessments=[later], by=people.insider)
+    assert not carry_over_opinions(assessments=[later], by=people.insider)
+    put_back_opinion(opinion=opinion, by=people.insider)
+    assert carry_over_opinions(assessments=[later], by=people.insider)
     with pytest.raises(Refusal):
         settle(opinion, people.insider)
 
@@ -159,5 +160,5 @@ def test_the_voter_reads_why_it_waits(people, client, is_sealed):
     assert said() == [True, False, False]
     resign(people)
     assert said() == [False, True, False]
-    actions.refer_opinion(opinion=Opinion.objects.get(), body=BODY, by=people.insider)
+    refer_opinion(opinion=Opinion.objects.get(), body=BODY, by=people.insider)
     assert said() == [False, False, is_sealed]

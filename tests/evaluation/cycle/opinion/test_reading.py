@@ -6,7 +6,13 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from lxml import html
 
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
+from evaluation.cycle.opinion.actions.settling import (
+    put_back_opinion,
+    release_opinions,
+    restore_opinion,
+    reword_opinion,
+)
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import summary, waiting, wordings_beside
 from evaluation.cycle.opinion.states import Nature
@@ -79,9 +85,9 @@ def test_a_row_whose_tick_is_taken_off_waits_again(about, clerk):
 
 def test_words_that_changed_after_the_sheet_was_opened_are_not_passed_on(about, clerk, people):
     (opinion,) = arrive(about, "卞采莲嫌戏少")
-    actions.reword_opinion(opinion=opinion, text="戏演得少", by=people.insider)
+    reword_opinion(opinion=opinion, text="戏演得少", by=people.insider)
     tab = sheet(clerk, about)
-    actions.restore_opinion(opinion=opinion, by=people.insider)
+    restore_opinion(opinion=opinion, by=people.insider)
     assert tick(tab, opinion).press().status != 302
     assert summary(about) == []
 
@@ -112,9 +118,9 @@ def test_what_waits_is_counted_and_not_quoted(about):
 @pytest.mark.slow
 def test_the_deputy_reads_wordings_under_a_title_but_not_of_earlier_releases(about, clerk, people, signed_in):
     earlier = arrive(about, "卞采莲家门口路灯不亮", "路灯坏了半年")
-    placing = actions.Placing([opinion.pk for opinion in earlier], Nature.PROBLEM, LAMPS)
-    actions.arrange_opinions(assessment=about, placings=[placing], by=people.insider)
-    actions.release_opinions(assessment=about, opinions=earlier, by=people.insider)
+    placing = Placing([opinion.pk for opinion in earlier], Nature.PROBLEM, LAMPS)
+    arrange_opinions(assessment=about, placings=[placing], by=people.insider)
+    release_opinions(assessment=about, opinions=earlier, by=people.insider)
     Opinion.objects.update(shows_wording=False)  # as earlier releases stored it
     (later,) = arrive(about, "夜里摸黑")
     tick(sheet(clerk, about), later).press()
@@ -124,16 +130,16 @@ def test_the_deputy_reads_wordings_under_a_title_but_not_of_earlier_releases(abo
         page = deputy.get(address).text
         assert (LAMPS in page, "夜里摸黑" in page, "卞采莲" in page, "半年" in page) == (True, True, False, False)
     assert summary(about) == [(LAMPS, 3)]
-    actions.put_back_opinion(opinion=later, by=people.insider)
+    put_back_opinion(opinion=later, by=people.insider)
     assert wordings_beside([earlier[0].pk, later.pk, None]) == {}
 
 
 @pytest.mark.parametrize(("with_wordings", "printed"), [(False, "肯定其工作"), (True, "帮卞采莲办了低保")])
 def test_the_letter_gives_only_the_title_of_praise_that_was_released_earlier(about, people, with_wordings, printed):
     (praise,) = arrive(about, "帮卞采莲办了低保")
-    placing = actions.Placing([praise.pk], Nature.PRAISE, "肯定其工作")
-    actions.arrange_opinions(assessment=about, placings=[placing], by=people.insider)
-    actions.release_opinions(assessment=about, opinions=[praise], by=people.insider)
+    placing = Placing([praise.pk], Nature.PRAISE, "肯定其工作")
+    arrange_opinions(assessment=about, placings=[placing], by=people.insider)
+    release_opinions(assessment=about, opinions=[praise], by=people.insider)
     Opinion.objects.update(shows_wording=with_wordings)
     assert [raised.wording for raised in passed_on([about.pk])[about.pk] if raised.nature == "praise"] == [printed]
 

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.opinion.actions import make_poster
+from evaluation.cycle.opinion.actions.posters import make_poster
 from evaluation.cycle.opinion.models import Opinion, OpinionTopic
 from evaluation.cycle.opinion.queries import summary, waiting
 from evaluation.cycle.rectification.models import Item

@@ -10,7 +10,8 @@ from django.utils import timezone
 from documents.papers import render
 from evaluation.base.core.models import Notice, Todo
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.opinion.actions import Placing, arrange_opinions, refer_opinion, reword_opinion, set_aside_opinion
+from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
+from evaluation.cycle.opinion.actions.settling import refer_opinion, reword_opinion, set_aside_opinion
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.rectification.actions.alerts import confirm_resolved

@@ -10,7 +10,7 @@ from django.urls import reverse
 from evaluation.base.core.codes import private_code_digest
 from evaluation.base.core.models import Notice
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.opinion.actions import add_opinion
+from evaluation.cycle.opinion.actions.collecting import add_opinion
 from evaluation.cycle.opinion.errors import YearOver
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan

@@ -11,7 +11,7 @@ from django.utils.timezone import localdate
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.cycle.meeting.states import RemarkKind
-from evaluation.cycle.opinion.actions import add_opinion
+from evaluation.cycle.opinion.actions.collecting import add_opinion
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.models import Item
 from tests.evaluation.cycle.rectification.deciding import sheet_about

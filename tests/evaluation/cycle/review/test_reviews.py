@@ -14,7 +14,7 @@ from evaluation.base.roster.actions.accounts import end_role
 from evaluation.base.roster.states import Role
 from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.catalogue import entries
-from evaluation.cycle.opinion.actions import add_opinion
+from evaluation.cycle.opinion.actions.collecting import add_opinion
 from evaluation.cycle.plan.actions.bare_names import TypedName
 from evaluation.cycle.plan.errors import NotItsTurn
 from evaluation.cycle.plan.forms.subjects import subjects_in

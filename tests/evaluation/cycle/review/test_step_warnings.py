@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from evaluation.cycle.archive.models import LetterNumber
-from evaluation.cycle.opinion.actions import add_opinion
+from evaluation.cycle.opinion.actions.collecting import add_opinion
 from evaluation.cycle.plan.queries import due_on
 from evaluation.cycle.review.models import RecordedStep
 from evaluation.cycle.review.presenters import ReviewPage

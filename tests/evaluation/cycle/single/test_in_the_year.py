@@ -12,7 +12,7 @@ from evaluation.cycle.meeting.actions.change import withdraw_vote
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.checklist import checklist_of
 from evaluation.cycle.meeting.queries import poll_of, rules_of
-from evaluation.cycle.opinion.actions import make_poster
+from evaluation.cycle.opinion.actions.posters import make_poster
 from evaluation.cycle.plan.actions.assessments import add_assessment, defer_assessment, remove_assessment
 from evaluation.cycle.plan.actions.choosing import choose_deputies
 from evaluation.cycle.plan.actions.creating import create_plan

@@ -10,7 +10,7 @@ from django.utils import timezone
 from evaluation.base.roster.models import Constituency, Deputy, Mandate
 from evaluation.base.roster.public_names import public_name_of
 from evaluation.base.roster.saving.rows import mark_namesakes
-from evaluation.cycle.opinion.actions import make_poster
+from evaluation.cycle.opinion.actions.posters import make_poster
 from evaluation.outcomes.public.states import Part
 from evaluation.work.station.models import Station
 from tests.evaluation.outcomes.public.test_public_pages import MOST_QUERIES, addresses, switch  # noqa: F401 - a fixture

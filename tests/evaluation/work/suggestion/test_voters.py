@@ -9,7 +9,7 @@ from django.urls import reverse
 from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.queries.people import system_membership
-from evaluation.cycle.opinion.actions import make_poster, post_opinion
+from evaluation.cycle.opinion.actions.posters import make_poster, post_opinion
 from evaluation.cycle.rectification.actions.disputes import accept_dispute
 from evaluation.cycle.rectification.actions.items import suggest_item
 from evaluation.cycle.rectification.actions.lists import add_item

@@ -6,7 +6,8 @@ import time_machine
 from documents.papers import render
 from documents.statements.result import votes_words
 from evaluation.cycle.archive.catalogue import entries
-from evaluation.cycle.opinion.actions import OpinionRow, add_opinion, import_opinions
+from evaluation.cycle.opinion.actions.collecting import add_opinion
+from evaluation.cycle.opinion.actions.importing import OpinionRow, import_opinions
 from evaluation.cycle.opinion.papers import opinion_form
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.papers.days import span_words

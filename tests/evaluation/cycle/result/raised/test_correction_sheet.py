@@ -9,7 +9,8 @@ from documents.errors import Refusal
 from evaluation.base.core.models import AuditEvent
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.collecting import add_opinion
+from evaluation.cycle.opinion.actions.correcting import correct_opinion
 from evaluation.cycle.opinion.closing import close_all
 from evaluation.cycle.opinion.errors import BuiltOn
 from evaluation.cycle.opinion.models import Opinion
@@ -29,7 +30,7 @@ def two(people):
 
 
 def entered(about, text, by, day=8):
-    opinion = actions.add_opinion(
+    opinion = add_opinion(
         assessment=about, channel="visit", heard_on=date(2026, 11, day), text=text, nature="problem", by=by
     )
     return release_opinion(opinion, by)
@@ -61,7 +62,7 @@ def test_a_name_in_corrected_words_passes_only_on_a_ticked_row(two, people, open
     opinion = entered(two[0], "戏少", people.insider)
     opens().enter(f"rowopinion-{opinion.pk}-text", "栾桂芳说戏少").press()
     assert summary(two[0]) == [("栾桂芳说戏少", 1)]
-    actions.correct_opinion(opinion=opinion, text="周秀英说戏少", by=people.insider)
+    correct_opinion(opinion=opinion, text="周秀英说戏少", by=people.insider)
     assert summary(two[0]) == []
 
 
@@ -74,15 +75,15 @@ def test_what_rectification_is_based_on_stays(two, people, opens):
         moved.enter(f"rowopinion-{opinion.pk}-about", two[1].subject.name)
     assert moved.press().root.xpath("//tbody[@data-faulty]/@id") == [f"rowopinion-{cited.pk}"]
     with pytest.raises(BuiltOn):
-        actions.correct_opinion(opinion=grouped, assessment=two[1], by=people.insider)
+        correct_opinion(opinion=grouped, assessment=two[1], by=people.insider)
 
 
 def test_no_reviewer_corrects_the_entry_of_another_and_nobody_moves_one_to_themselves(two, people):
     both = Membership.objects.create(user=people.deputy.user, congress=people.town, role=Role.ORGANISER)
     own = entered(two[1], "很热心", people.insider)
     with pytest.raises(Refusal):
-        actions.correct_opinion(opinion=own, text="不热心", by=two[1].reviewer)
-    actions.correct_opinion(opinion=own, text="非常热心", by=both)
+        correct_opinion(opinion=own, text="不热心", by=two[1].reviewer)
+    correct_opinion(opinion=own, text="非常热心", by=both)
     with pytest.raises(Refusal):
-        actions.correct_opinion(opinion=own, assessment=two[0], by=both)
+        correct_opinion(opinion=own, assessment=two[0], by=both)
     assert (summary(two[0]), summary(two[1])) == ([], [("非常热心", 1)])

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.collecting import close_collection
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import closing_of, summary, waiting
 from evaluation.cycle.result.papers.raised import opinion_summary
@@ -79,7 +79,7 @@ def test_all_faults_are_marked_at_once_and_nothing_is_saved_or_lost(about, fille
         (TANG, "多办讲座", "表扬"),
         (OTHER, "路不平", "问题", "", "2999-01-01"),
     )
-    actions.close_collection(assessment=about, by=people.insider)
+    close_collection(assessment=about, by=people.insider)
     refused = sheet.press()
     assert refused.root.xpath("//tbody[@data-faulty]/@id") == ["new1", "new2", "new3", "new4"]
     assert (Opinion.objects.count(), refused["new3-text"]) == (0, ["多办讲座"])

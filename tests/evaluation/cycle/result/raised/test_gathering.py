@@ -3,7 +3,7 @@
 import pytest
 
 from evaluation.cycle.meeting.actions.run_sheet import add_remark
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.settling import refer_opinion
 from evaluation.cycle.opinion.errors import NotStanding
 from evaluation.cycle.opinion.queries import summary
 from evaluation.cycle.result.raised.actions import reword_raised
@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 def test_each_way_in_has_one_state_and_only_what_is_passed_on_has_a_wording(hall):
     here = three_ways(hall, "多到村里走走")
     referred = opinion(here, "他收了红包", released=False)
-    actions.refer_opinion(opinion=referred, body="纪委", by=here.by)
+    refer_opinion(opinion=referred, body="纪委", by=here.by)
     assert [(entry.source, entry.state, entry.wording, entry.reason) for entry in raised(here)] == [
         ("visit", "passed_on", "路灯不亮", ""),
         ("visit", "referred", "", "纪委"),

@@ -11,7 +11,8 @@ from evaluation.base.roster.models import Deputy
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.papers.minutes import meeting_record
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.posters import look_up, post_opinion
+from evaluation.cycle.opinion.actions.settling import release_opinions
 from evaluation.cycle.opinion.models import Opinion, OpinionPoster
 from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.rectification.models import Item
@@ -31,7 +32,7 @@ WAYS = {"visit": "走访", "comment": "会上评议", "ballot": "票面意见"}
 def posted(here, text, nature=""):
     poster = OpinionPoster.objects.get_or_create(plan=here.plan)[0]
     by = system_membership(here.plan.congress)
-    return actions.post_opinion(poster=poster, assessment=here.tang, text=text, nature=nature, by=by)
+    return post_opinion(poster=poster, assessment=here.tang, text=text, nature=nature, by=by)
 
 
 def cell(raised, column):
@@ -128,7 +129,7 @@ def test_the_code_of_a_split_opinion_follows_its_problem(town):
     code = posted(here, "很热心，但是路坏了不修", "praise").private_code
     here.sheet().enter(cell(here.raised()[0], "text"), "很热心｜路坏了不修").press()
     read(here.sheet(), here.raised()[1]).enter(cell(here.raised()[1], "nature"), "问题").press()
-    assert (actions.look_up(code).text, actions.look_up(code).own_words) == ("路坏了不修", "很热心，但是路坏了不修")
+    assert (look_up(code).text, look_up(code).own_words) == ("路坏了不修", "很热心，但是路坏了不修")
 
 
 def test_comments_from_paper_are_stored_among_the_others_by_their_text(town):
@@ -173,7 +174,7 @@ def test_a_reviewer_reads_raw_words_only_where_the_plan_names_him(town, people, 
     read = "".join(client.get(page).text for page in pages)
     assert ("我讲的" in read, "我写的" in read) == (is_named_reader, is_named_reader)
     assert ("审核整理群众意见" in client.get("/").text) == is_named_reader
-    released = actions.release_opinions(assessment=here.tang, opinions=[raw], by=leader)
+    released = release_opinions(assessment=here.tang, opinions=[raw], by=leader)
     assert bool(released) == is_named_reader
     if not is_named_reader:
         with pytest.raises(Refusal):

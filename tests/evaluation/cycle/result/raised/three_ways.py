@@ -3,18 +3,19 @@
 from datetime import date
 
 from evaluation.cycle.meeting.actions.run_sheet import add_remark
-from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.actions.collecting import add_opinion
+from evaluation.cycle.opinion.actions.settling import release_opinions
 from evaluation.cycle.result.raised.gathering import everything_raised
 from tests.evaluation.cycle.result.test_remarks import told
 
 
 def opinion(here, text, nature="problem", about=None, *, released=True):
     about = about or here.assessments[0]
-    added = actions.add_opinion(
+    added = add_opinion(
         assessment=about, channel="visit", heard_on=date(2026, 11, 8), text=text, nature=nature, by=here.by
     )
     if released:
-        actions.release_opinions(assessment=about, opinions=[added], by=here.by)
+        release_opinions(assessment=about, opinions=[added], by=here.by)
     added.refresh_from_db()
     return added
 

@@ -1,0 +1,1 @@
+"""Actions on voters' opinions: collecting, correcting, reading and releasing them."""

@@ -46,9 +46,9 @@ class Size(NamedTuple):
 
 
 USUAL = {"town": Size(reporting=10, seats=50), "county": Size(reporting=10, seats=250)}
-STORIES = {
+STORIES = {  # each group has its own meeting, because one meeting hears at most 60
     "town": "coverage=every_year,opinions=visits,rectification=yes,objections=five_days",
-    "county": "coverage=every_year,evaluators=committee,announce=on_the_spot,commends=yes,demanded=none",
+    "county": "coverage=every_year,evaluators=committee,held_by=groups,announce=on_the_spot,commends=yes,demanded=none",
 }
 SCALES = {"town": model.GRADES, "county": ("满意", "基本满意", "不满意")}
 VISITS_A_DEPUTY = 6  # rows of the ledger

@@ -77,7 +77,7 @@ def _take(desk: Opens, who: Membership | None, path: str, name: str) -> None:
     """Save a picture of the page at `path` in each language."""
     for language in LANGUAGES:
         visitor = desk(who, language=language).opens(path)
-        # In a window as tall as the page, the bar with the save button covers no row.
+        # In a window as tall as the page, the bar with the save button covers no field.
         height = visitor.page.evaluate("document.documentElement.scrollHeight")
         visitor.page.set_viewport_size({**DESK["viewport"], "height": height})
         _keep(visitor, f"{name}-desk-{language[:2]}.png")

@@ -22,6 +22,20 @@ def texts(plan):
     return [line.rsplit("|", 2)[0] for line in saved(plan)]
 
 
+@pytest.mark.parametrize("width", [390, 1280])
+def test_the_save_bar_stands_below_the_last_row(clerk, width):
+    clerk.page.set_viewport_size({"width": width, "height": 645})
+    table, bar = (clerk.page.locator(part).bounding_box() for part in (".grid", "[data-sheet] > .actions"))
+    assert table["y"] + table["height"] > 645
+    assert bar["y"] >= table["y"] + table["height"]
+
+
+def test_a_name_of_four_characters_is_whole_in_its_cell(clerk):
+    cell = clerk.page.get_by_label("第5行 代表")
+    cell.fill("欧阳书远")
+    assert cell.evaluate("cell => cell.scrollWidth <= cell.clientWidth")
+
+
 def test_a_sheet_is_filled_in_by_keys_alone_and_grows(plan, clerk):
     page = clerk.page
     page.get_by_label("第5行 代表").focus()

@@ -66,8 +66,9 @@ def visible_to(member: Membership, *, practice: bool = False) -> QuerySet[Meetin
 
 
 def agenda_of(meeting: Meeting) -> QuerySet[AgendaItem]:
-    """The agenda in its order, with the deputies' names."""
-    return meeting.deputies.select_related("assessment__mandate__deputy", "assessment__plan").order_by("order", "pk")
+    """The agenda in its order, with the deputies' names and groups."""
+    items = meeting.deputies.select_related("assessment__mandate__deputy", "assessment__plan", "assessment__group")
+    return items.order_by("order", "pk")
 
 
 @once_per_page

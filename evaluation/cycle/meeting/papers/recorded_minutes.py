@@ -23,7 +23,7 @@ def as_recorded(minutes: dict[str, Any], tally: RecordedTally) -> dict[str, Any]
     # projects are often voted on without any report, so the sheet does not show that one was heard
     unheard = minutes["listed"] if plan.subjects == SubjectKind.MATTER and _is_vote_alone(plan) else ()
     spoke = {*(() if unheard else minutes["listed"]), *(row.name for row in minutes["reporting"])}
-    rows = (deputy_row(item.assessment) for item in agenda_of(tally.meeting).select_related("assessment__group"))
+    rows = (deputy_row(item.assessment) for item in agenda_of(tally.meeting))
     on_agenda = tuple(row for row in rows if row.name in spoke)
     return minutes | {
         **({} if agrees else dict.fromkeys(("present", "on_leave", "absent"), ())),

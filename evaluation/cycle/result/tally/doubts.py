@@ -147,8 +147,8 @@ def new_shortfalls(sheet: SignedSheet, meeting: Meeting) -> list[Shortfall]:
 
 def rated_poorly(tally: RecordedTally) -> set[int]:
     """The assessments whose result by this tally is poor."""
-    rules = rules_of(tally.meeting.plan)
-    return {result.assessment_id for result in tally.results.all() if is_poor_result(result, rules)}
+    rules, results = rules_of(tally.meeting.plan), tally.results.prefetch_related("grades")
+    return {result.assessment_id for result in results if is_poor_result(result, rules)}
 
 
 def left_standing(assessments: set[int], by: Membership) -> Iterator[str]:

@@ -11,8 +11,10 @@ from evaluation.base.core.models import AuditEvent
 from evaluation.base.core.signals import event_logged
 from evaluation.cycle.archive import catalogue
 from evaluation.cycle.meeting.models import AgendaItem
+from evaluation.cycle.meeting.proceedings.paper_facts import reporting
 from evaluation.cycle.opinion.closing import close_all
 from evaluation.cycle.opinion.transitions import CLOSE
+from evaluation.cycle.result.tally.doubts import rated_poorly
 from tests.evaluation.cycle.result.raised.town import Town
 from tests.loading import rows_loaded
 
@@ -45,6 +47,15 @@ def test_all_letters_together_ask_once_for_the_steps_of_their_meeting(town, sign
     with CaptureQueriesContext(connection) as asked:
         assert clerk.get(reverse("papers_of_kind", args=[town.plan.code, "feedback_letter"])).status_code == 200
     assert sum(query["sql"].startswith('SELECT "meeting_stepdone"') for query in asked) == 1
+
+
+def test_the_rows_of_an_agenda_and_a_tallys_poor_results_cost_no_query_for_each_deputy(town, django_assert_num_queries):
+    meeting = town.meets().plan.meetings.select_related("plan").get()
+    tally = meeting.tallies.get()
+    with django_assert_num_queries(1):
+        assert all(row.group for row in reporting(meeting))
+    with django_assert_num_queries(2):
+        assert rated_poorly(tally) == set()
 
 
 def test_the_page_of_a_letter_gathers_its_facts_once(town, signed_in):

@@ -25,7 +25,7 @@ from evaluation.cycle.rectification.actions.lists import add_item, carry_over_it
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.overview import by_year
 from evaluation.cycle.rectification.problems.account import account_of
-from evaluation.cycle.rectification.problems.sums import counts_by
+from evaluation.cycle.rectification.problems.sums import sums_by
 from evaluation.cycle.result.letters import letters_of
 from evaluation.cycle.result.models import Result, VoterRemark
 from evaluation.cycle.result.papers.outgoing import news_brief
@@ -222,8 +222,8 @@ def test_each_thing_is_in_one_state_and_everything_agrees_on_what_is_open(people
     problems = [thing for thing in things if thing.is_problem]
     for thing in problems:
         is_followed(thing, chance, by)
-        summed = counts_by(plan.assessments.all(), "pk")
-        assert [summed[about.pk] for about in deputies] == [account_of(about).counts for about in deputies]
+        summed = sums_by(plan.assessments.all(), "pk")
+        assert [summed[about.pk].counts for about in deputies] == [account_of(about).counts for about in deputies]
 
     check_states_and_letters(town, things)
     check_what_is_open(signed_in(by), by, problems)

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import Count, Q, QuerySet, Value
+from django.db.models import Q, QuerySet, Value
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils import timezone
@@ -25,11 +25,10 @@ from evaluation.cycle.opinion.queries import problems_put_off
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.problems.sums import counts_by
+from evaluation.cycle.rectification.problems.sums import Sums, sums_by
 from evaluation.cycle.rectification.queries import (
     DUE_WITHIN,
     FOLLOWED,
-    OPEN,
     lists_visible_to,
     open_earlier_problems,
     standings,
@@ -60,14 +59,17 @@ def standings_by(lists: QuerySet[Assessment], path: str, *, label: str = "") -> 
 
     `label` is the path of the value's name, if it is to have one. Named values keep the order of the assessments.
     """
-    counts, shown = counts_by(lists, path), standings(timezone.localdate())
-    items = Item.objects.filter(assessment__in=lists.order_by()).order_by()
-    wanted = {"due": shown["due"], "overdue": shown["overdue"], "repeated": Q(came_from__in=items)}
-    counted = {name: Count("pk", filter=condition) for name, condition in wanted.items()}
-    key = f"assessment__{path}"
-    figures = {row.pop(key): row for row in items.filter(OPEN | ~Q(came_from=None)).values(key).annotate(**counted)}
+    shown = standings(timezone.localdate())
+    repeated = Q(came_from__in=Item.objects.filter(assessment__in=lists.order_by()).order_by())
+    sums = sums_by(lists, path, due=shown["due"], overdue=shown["overdue"], repeated=repeated)
     names = lists.values_list(path, label) if label else lists.order_by().values_list(path, Value(""))
-    return {value: Standing(name or "", counts[value], **figures.get(value, {})) for value, name in names.distinct()}
+    return {value: _standing(name or "", sums[value]) for value, name in names.distinct()}
+
+
+def _standing(label: str, sums: Sums) -> Standing:
+    return Standing(
+        label, sums.counts, sums.matching["due"], sums.matching["overdue"], repeated=sums.matching["repeated"]
+    )
 
 
 def _named(standing: Standing, label: object, **asked: object) -> Standing:

@@ -21,7 +21,7 @@ from evaluation.base.roster.seats.terms import counted_in, term_of_year
 from evaluation.base.roster.states import Level
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.presenters.lists import named_counts
-from evaluation.cycle.rectification.problems.sums import counts_by
+from evaluation.cycle.rectification.problems.sums import sums_by
 from evaluation.cycle.rectification.queries import FOLLOWED
 from evaluation.outcomes.figures.totals import totals_of
 from evaluation.outcomes.points.ledger.sources import counted
@@ -126,7 +126,7 @@ def _stations(congress: Congress, year: int) -> Iterator[Part]:
 
 def _problems(congress: Congress, year: int) -> Iterator[Part]:
     lists = Assessment.objects.filter(plan__congress=congress, plan__year=year, plan__state__in=FOLLOWED)
-    (_raised, total), *ends = named_counts(counts_by(lists, "plan__year")[year])
+    (_raised, total), *ends = named_counts(sums_by(lists, "plan__year")[year].counts)
     if total:
         yield Part(
             _("Problems raised in evaluations: %(count)s") % {"count": total},

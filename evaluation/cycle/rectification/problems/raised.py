@@ -95,6 +95,19 @@ def with_topic(rows: QuerySet[Any]) -> QuerySet[Any]:
     return annotated
 
 
+def answers_about(assessments: Sequence[int]) -> dict[int, list[Any]]:
+    """Assessment → its items and decisions, with only the columns that `keys_of` reads. One query."""
+    columns = "assessment_id", "opinion_id", "topic", "remark_id", "written_id", "problem", "point"
+    of_items, of_decisions = (
+        with_topic(model.objects.filter(assessment__in=assessments)).order_by().values_list(*columns, named=True)
+        for model in (Item, Decision)
+    )
+    answers: dict[int, list[Any]] = defaultdict(list)
+    for row in of_items.union(of_decisions, all=True).order_by():
+        answers[row.assessment_id].append(row)
+    return answers
+
+
 def raised_about(assessments: Sequence[int] | QuerySet[Assessment]) -> dict[int, list[Candidate]]:
     """Assessment → all that was raised, whether or not it is decided. Four queries, however many there are.
 

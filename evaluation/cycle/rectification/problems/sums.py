@@ -1,6 +1,7 @@
 """The counts of `account.py` for whole years and groups, summed by the database."""
 
 from collections import Counter, defaultdict
+from dataclasses import dataclass, field
 from typing import Any
 
 from django.db.models import Count, Exists, OuterRef, Q, QuerySet
@@ -12,56 +13,68 @@ from evaluation.cycle.opinion.states import OpinionState
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import Process
 from evaluation.cycle.rectification.models import Decision, Item
-from evaluation.cycle.rectification.problems.account import ItemStatus, accounts_of, counts_from
+from evaluation.cycle.rectification.problems.account import ItemStatus, counts_from
+from evaluation.cycle.rectification.problems.raised import answers_about, raised_about, unanswered
 from evaluation.cycle.rectification.queries import with_disputes
 from evaluation.cycle.result.models import VoterRemark
 
 
-def counts_by(lists: QuerySet[Assessment], path: str) -> dict[Any, ProblemCounts]:
-    """Return the counts of these assessments' problems, by the value at `path`; empty counts for any other value."""
+@dataclass(slots=True)
+class Sums:
+    """`matching`: how many of the items meet each of the conditions that `sums_by` was given."""
+
+    statuses: Counter[ItemStatus] = field(default_factory=Counter)
+    outcomes: Counter[str] = field(default_factory=Counter)
+    undecided: int = 0
+    matching: Counter[str] = field(default_factory=Counter)
+
+    @property
+    def counts(self) -> ProblemCounts:
+        return counts_from(self.statuses, self.outcomes, self.undecided)
+
+
+def sums_by(lists: QuerySet[Assessment], path: str, **conditions: Q) -> dict[Any, Sums]:
+    """Return the sums of these assessments' problems, by the value at `path`; empty sums for any other value."""
     lists, key = lists.order_by(), f"assessment__{path}"
+    sums: dict[Any, Sums] = defaultdict(Sums)
     items = with_disputes(Item.objects.filter(assessment__in=lists)).order_by()
-    statuses: dict[Any, Counter[ItemStatus]] = defaultdict(Counter)
-    for value, *status, count in items.values_list(key, *ItemStatus._fields).annotate(Count("pk")):
-        statuses[value][ItemStatus(*status)] = count
+    counted = {name: Count("pk", filter=condition) for name, condition in conditions.items()}
+    for row in items.values(key, *ItemStatus._fields).annotate(size=Count("pk"), **counted):
+        status = ItemStatus(*(row[name] for name in ItemStatus._fields))
+        sums[row[key]].statuses[status] = row["size"]
+        sums[row[key]].matching.update({name: row[name] for name in conditions})
     decisions = Decision.objects.filter(assessment__in=lists).order_by()
-    outcomes: dict[Any, Counter[str]] = defaultdict(Counter)
     for value, outcome, count in decisions.values_list(key, "outcome").annotate(Count("pk")):
-        outcomes[value][outcome] = count
-    undecided = undecided_by(lists, path)
-    counts: dict[Any, ProblemCounts] = defaultdict(ProblemCounts)
-    for value in {*statuses, *outcomes, *undecided}:
-        counts[value] = counts_from(statuses[value], outcomes[value], undecided[value])
-    return counts
+        sums[value].outcomes[outcome] = count
+    for value, count in undecided_by(lists, path).items():
+        sums[value].undecided = count
+    return sums
 
 
 def undecided_by(lists: QuerySet[Assessment], path: str) -> Counter[Any]:
     """Return how many problems await a decision, by the value at `path`, for the values that have any.
 
-    Only an account can tell which entries say the same, so accounts are read wherever they could find a problem.
+    The database cannot tell which entries say the same, so the entries are read wherever they could hold a problem.
     """
-    plans = set(lists.order_by().values_list("plan", flat=True).distinct())
-    doubtful = _may_have_undecided(plans)
-    values = dict(lists.order_by().filter(pk__in=doubtful).values_list("pk", path))
-    accounts = accounts_of(Assessment.objects.filter(pk__in=values)) if values else {}
+    values = dict(lists.order_by().filter(_may_have_undecided()).values_list("pk", path))
+    answers = answers_about(list(values))
     undecided: Counter[Any] = Counter()
-    for number, account in accounts.items():
-        undecided[values[number]] += len(account.undecided)
+    for about, raised in raised_about(list(values)).items():
+        undecided[values[about]] += sum(candidate.is_problem for candidate in unanswered(raised, answers[about]))
     return +undecided
 
 
-def _may_have_undecided(plans: set[int]) -> set[int]:
-    """Return the subjects of reviews, and those with a problem that no item or decision names, itself or by topic."""
+def _may_have_undecided() -> Q:
+    """Select the subjects of reviews, and those with a problem that no item or decision names, itself or by topic."""
     names_opinion = Q(opinion=OuterRef("pk")) | Q(opinion__topic=OuterRef("topic"))
     entries: tuple[tuple[QuerySet[Any], str, Q], ...] = (
         (Opinion.objects.filter(state=OpinionState.KEPT), "assessment", names_opinion),
         (Remark.objects.all(), "agenda_item__assessment", Q(remark=OuterRef("pk"))),
         (VoterRemark.objects.all(), "assessment", Q(written=OuterRef("pk"))),
     )
-    unnamed = []
+    doubtful = Q(plan__process=Process.REVIEW)
     for rows, subject, names_it in entries:
         answers = (model.objects.filter(names_it, assessment=OuterRef(subject)) for model in (Item, Decision))
-        problems = rows.filter(**{f"{subject}__plan__in": plans}, is_problem=True).order_by()
-        unnamed.append(problems.filter(*(~Exists(answer) for answer in answers)).values_list(subject, flat=True))
-    reviewed = Assessment.objects.filter(plan__in=plans, plan__process=Process.REVIEW).order_by()
-    return set(reviewed.values_list("pk", flat=True).union(*unnamed).order_by())
+        problems = rows.filter(**{subject: OuterRef("pk")}, is_problem=True)
+        doubtful |= Q(Exists(problems.filter(*(~Exists(answer) for answer in answers))))
+    return doubtful

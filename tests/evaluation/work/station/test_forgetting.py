@@ -23,7 +23,7 @@ def station(people):
 
 def test_the_checksum_of_a_sender_is_blanked_after_its_day(people, station, time_machine):
     concerns.hear(station=station, by=people.insider, text="路灯坏了", sender="of yesterday")
-    time_machine.move_to(timezone.now() + timedelta(days=1))
+    time_machine.move_to(timezone.localtime() + timedelta(days=1))  # a time in UTC would also move the process's zone
     concerns.hear(station=station, by=people.insider, text="水渠堵了", sender="of today")
     delete_what_is_over()
     assert list(Concern.objects.values_list("sender", flat=True)) == ["of today", ""]

@@ -172,6 +172,7 @@ simulate: setup  # SHRINK: seconds in which to make each failing story plainer
 webkit: setup  # casts a ballot in WebKitGTK; wants webkit2gtk-driver, xvfb and xauth
 	xvfb-run --auto-servernum $(PY) -m pytest tests/webkit_ballot.py
 
+screenshots: export TEST_NOW ?= 2026-12-08 10:00
 screenshots: setup  # pictures of the documentation, into docs/pictures/
 	$(PY) -m pytest -q -p no:randomly tests/e2e/screenshots.py
 

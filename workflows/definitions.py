@@ -7,13 +7,15 @@ from collections.abc import Callable
 from functools import cache, partial
 from typing import Any
 
+from django.core.exceptions import ImproperlyConfigured
+
 from evaluation.cycle.archive.hooks import CHECKS_BEFORE_SEALING
 from evaluation.cycle.archive.unfinished import Awaited
 from evaluation.cycle.plan.hooks import DEFINITIONS
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.processes import DefinedStep, Definition
-from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.stages import DefinedStage
 from workflows.graph import nodes_before, nodes_in_order
 from workflows.nodes import Launch, Step
 from workflows.scope import Scope
@@ -27,7 +29,7 @@ def defines(process: str) -> Callable[[Any], Any]:
     def register(definition: Any) -> Any:
         FLOWS[process] = definition
         offers = {step.name: step.offer for step in steps_in(definition) if step.offer}
-        DEFINITIONS[process] = Definition(partial(_defined_steps, definition), offers)
+        DEFINITIONS[process] = Definition(_stages(definition), partial(_defined_steps, definition), offers)
         return definition
 
     return register
@@ -53,9 +55,21 @@ def _awaited_steps(plan: Plan) -> list[Awaited]:
     return [Awaited(str(step.task_title), step.page, {plan.title: plan.code}) for step in unrecorded(plan)]
 
 
+def _nodes_with_stage(definition: Any) -> list[Step | Launch]:
+    return [node for node in nodes_in_order(definition) if isinstance(node, Step | Launch)]
+
+
+def _stages(definition: Any) -> dict[str, DefinedStage]:
+    """Return the flow's stages by key, each at the place of its first step."""
+    stages: dict[str, DefinedStage] = {}
+    for node in _nodes_with_stage(definition):
+        if stages.setdefault(node.stage, node.defined_stage) is not node.defined_stage:
+            raise ImproperlyConfigured(f"{definition.__name__} declares the stage {node.stage} twice.")
+    return stages
+
+
 def _defined_steps(definition: Any, rules: Rules) -> list[DefinedStep]:
-    nodes = [node for node in nodes_in_order(definition) if isinstance(node, Step | Launch)]
-    included = [node for node in nodes if isinstance(node, Launch) or node.applies(rules)]
+    included = [node for node in _nodes_with_stage(definition) if isinstance(node, Launch) or node.applies(rules)]
     return [_defined(node, included[:place], rules) for place, node in enumerate(included)]
 
 
@@ -64,10 +78,10 @@ def _defined(node: Step | Launch, earlier: list[Step | Launch], rules: Rules) ->
     waits_for: dict[str, list[str]] = {}
     for other in earlier:
         if other.name in nodes_before(node) and not (step and other.name in step.beside):
-            waits_for.setdefault(Stage(other.stage).value, []).append(other.name)
+            waits_for.setdefault(other.stage, []).append(other.name)
     return DefinedStep(
         name=node.name,
-        stage=Stage(node.stage).value,
+        stage=node.stage,
         waits_for=waits_for,
         asks=[kind.name for kind in step.asks] if step else [],
         # Actions are blocked by stage, not by step, so only a stage's first step can block the stage.

@@ -6,8 +6,6 @@ from typing import Any
 
 from viewflow.workflow import Node, flow
 
-from evaluation.cycle.plan.states import Stage
-
 
 def _sources(node: Node) -> list[Node]:
     return [edge.src for edge in node._incoming()]  # noqa: SLF001 - how the engine's nodes tell their arrows
@@ -15,21 +13,21 @@ def _sources(node: Node) -> list[Node]:
 
 @cache
 def nodes_in_order(definition: Any) -> tuple[Node, ...]:
-    """Return the nodes in topological order, parallel ones in the usual order of stages. A loop raises CycleError."""
+    """Return the nodes in topological order, parallel steps in the order of the source. A loop raises CycleError."""
+    written = list(vars(definition))
+
+    def place(node: Node) -> tuple[bool, int]:
+        return hasattr(node, "stage"), written.index(node.name)
+
     sorter = TopologicalSorter({node: _sources(node) for node in definition.instance.nodes()})
     sorter.prepare()
     ordered: list[Node] = []
     ready: list[Node] = []
     while sorter.is_active():
-        first, *ready = sorted([*ready, *sorter.get_ready()], key=_usual_place)
+        first, *ready = sorted([*ready, *sorter.get_ready()], key=place)
         ordered.append(first)
         sorter.done(first)
     return tuple(ordered)
-
-
-def _usual_place(node: Node) -> tuple[int, str]:
-    stage = getattr(node, "stage", None)
-    return Stage.values.index(stage) if stage else -1, node.name
 
 
 @cache

@@ -1,5 +1,7 @@
 """The process of a single meeting: prepare it, count the votes, give the results. All later steps are optional."""
 
+from dataclasses import replace
+
 from django.utils.translation import gettext_lazy as _
 from viewflow import this
 from viewflow.workflow import Activation, flow
@@ -7,16 +9,22 @@ from viewflow.workflow import Activation, flow
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.plan.actions.ending import finish_plan
 from evaluation.cycle.plan.processes import Offer
-from evaluation.cycle.plan.states import Process, Stage
+from evaluation.cycle.plan.states import Process
 from evaluation.cycle.rectification import todos as rectification
 from evaluation.cycle.result import todos as result
 from workflows import conditions
 from workflows.definitions import defines
-from workflows.flows import links
+from workflows.flows import links, stages
 from workflows.flows.common import LOCK
 from workflows.flows.who import the_organiser, who_announces_late, who_holds
 from workflows.nodes import Meet, Step
 from workflows.scope import scope_of
+
+# The meeting's page has the buttons that add the optional stages, and then the links to them.
+_ITS_PAGE = replace(stages.MEETING.menu, page="plan", takes_code=True)
+MEETING = replace(stages.MEETING, menu=_ITS_PAGE)
+FEEDBACK = replace(stages.FEEDBACK, menu=_ITS_PAGE)
+RECTIFICATION = replace(stages.RECTIFICATION, menu=_ITS_PAGE)
 
 
 @defines(Process.MEETING)
@@ -30,7 +38,7 @@ class SingleMeetingFlow(flow.Flow):
 
     prepare = Step(
         _("Prepare for the meeting"),
-        stage=Stage.MEETING,
+        stage=MEETING,
         early=True,
         who=who_holds,
         page="plan",
@@ -40,7 +48,7 @@ class SingleMeetingFlow(flow.Flow):
     # The vote may be by phone or on paper. A recorded tally completes the step just as a certified vote does.
     count = Step(
         _("Hold the meeting and count the votes"),
-        stage=Stage.MEETING,
+        stage=MEETING,
         who=who_holds,
         page="plan",
         over=conditions.somebody_rated,
@@ -60,7 +68,7 @@ class SingleMeetingFlow(flow.Flow):
     # -- Giving the results. The office gets a to-do only if it added a later step that needs the deputies to know.
     announce = Step(
         _("Record that the results were announced"),
-        stage=Stage.MEETING,
+        stage=MEETING,
         when=conditions.announces,
         who=who_announces_late,
         has_deadline=False,
@@ -70,7 +78,7 @@ class SingleMeetingFlow(flow.Flow):
 
     tell = Step(
         _("Give the results in private"),
-        stage=Stage.MEETING,
+        stage=MEETING,
         when=conditions.tells_in_private,
         over=conditions.notified_or_sealed,
     ).Next(this.all_done)
@@ -78,7 +86,7 @@ class SingleMeetingFlow(flow.Flow):
     # -- Optional steps. The office adds each with a button.
     feedback = Step(
         _("Give results and handle objections"),
-        stage=Stage.FEEDBACK,
+        stage=FEEDBACK,
         offer=Offer(
             _("Feedback letters"),
             _("A letter for each person, with the result and the opinions."),
@@ -90,7 +98,7 @@ class SingleMeetingFlow(flow.Flow):
 
     rectification = Step(
         _("Rectification: plan, carry out, sign off, close lists"),
-        stage=Stage.RECTIFICATION,
+        stage=RECTIFICATION,
         offer=Offer(
             _("Follow up problems"),
             _("List the problems raised and follow each to its end."),
@@ -103,7 +111,7 @@ class SingleMeetingFlow(flow.Flow):
 
     archive = Step(
         _("Archive the meeting"),
-        stage=Stage.ARCHIVE,
+        stage=stages.ARCHIVE,
         offer=Offer(_("Archive the meeting"), _("All documents in one sealed bundle with an index."), "archive"),
         who=the_organiser,
         page="archive",
@@ -112,7 +120,7 @@ class SingleMeetingFlow(flow.Flow):
 
     report_upward = Step(
         _("Report to higher level"),
-        stage=Stage.REPORTING,
+        stage=stages.REPORTING,
         offer=Offer(_("Report to higher level"), _("A report on the meeting, drafted for you."), "report_upward"),
         who=the_organiser,
         page="archive",

@@ -3,6 +3,7 @@
 A repeated rating is a single meeting under the same rules (see `review/ratings.py`). This process waits for it.
 """
 
+from dataclasses import replace
 from functools import partial
 
 from django.utils.translation import gettext_lazy as _
@@ -11,6 +12,7 @@ from viewflow.workflow import Activation, flow
 
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.plan.actions.ending import finish_plan
+from evaluation.cycle.plan.stages import DefinedStage, MenuLine
 from evaluation.cycle.plan.states import Process, Stage
 from evaluation.cycle.plan.todos import waived_on_paper
 from evaluation.cycle.rectification import todos as rectification
@@ -21,6 +23,7 @@ from evaluation.cycle.review.ratings import ratings_of
 from evaluation.cycle.review.sealing import awaited_ratings
 from workflows import conditions, deployment
 from workflows.definitions import defines
+from workflows.flows import stages
 from workflows.flows.common import LOCK
 from workflows.flows.who import the_organiser
 from workflows.nodes import Launch, Meet, Step
@@ -32,8 +35,17 @@ waived_on_paper(Stage.CIRCULATION, review.CIRCULATE)
 waived_on_paper(Stage.FEEDBACK, review.DELIVER)
 waived_on_paper(Stage.RATING_AGAIN, review.RATE_AGAIN)
 
+INVESTIGATION = DefinedStage(
+    Stage.INVESTIGATION.value, Stage.INVESTIGATION.label, MenuLine(Stage.INVESTIGATION.label, "review")
+)
+OPINIONS = replace(stages.OPINIONS)
+CIRCULATION = DefinedStage(Stage.CIRCULATION.value, Stage.CIRCULATION.label, stages.MEETING.menu)
+RATING_AGAIN = DefinedStage(
+    Stage.RATING_AGAIN.value, Stage.RATING_AGAIN.label, MenuLine(Stage.RATING_AGAIN.label, "review")
+)
+
 _early = partial(Step, early=True)
-_at_meeting = partial(_early, stage=Stage.MEETING, who=the_organiser, page="meetings")
+_at_meeting = partial(_early, stage=stages.MEETING, who=the_organiser, page="meetings")
 
 
 def nobody_is_rated_again(scope: Scope) -> bool:
@@ -50,29 +62,30 @@ class ReviewFlow(flow.Flow):
 
     start = flow.StartHandle().Annotation(title=_("Plan published")).Next(this.deploy)
 
-    deploy = Launch(this.open_reports).Annotation(title=_("Launch")).Next(this.prepare)
+    deploy = Launch(this.open_reports, stage=stages.DEPLOYMENT).Annotation(title=_("Launch")).Next(this.prepare)
 
     prepare = flow.Split().Annotation(title=_("Prepare")).Next(this.inquiry).Next(this.opinions).Next(this.drafting)
 
-    # -- Investigation and opinions: Supervision Law (监督法), articles 13 and 14.
-    inquiry = _early(review.INVESTIGATE.title, stage=Stage.INVESTIGATION, asks=[review.INVESTIGATE]).Next(this.heard)
-
-    opinions = _early(review.PASS_ON.title, stage=Stage.OPINIONS, asks=[review.PASS_ON]).Next(this.heard)
+    # -- Investigation: Supervision Law (监督法), article 13.
+    inquiry = _early(review.INVESTIGATE.title, stage=INVESTIGATION, asks=[review.INVESTIGATE]).Next(this.heard)
 
     # -- Article 15: the draft is due 20 days before the meeting and the final text 10; members get it 7 days before.
-    drafting = _early(_("Draft the reports"), stage=Stage.DRAFTING, asks=[report.DRAFT, report.REVISE]).Next(
+    drafting = _early(_("Draft the reports"), stage=stages.DRAFTING, asks=[report.DRAFT, report.REVISE]).Next(
         this.revision
     )
 
     revision = _early(
         _("Review reports and return any that need changes"),
-        stage=Stage.REVIEW,
+        stage=stages.REVIEW,
         asks=[report.DRAFT, report.REVISE, report.REVIEW],
     ).Next(this.before_meeting)
 
+    # -- Article 14: opinions are collected beside the reports.
+    opinions = _early(review.PASS_ON.title, stage=OPINIONS, asks=[review.PASS_ON]).Next(this.heard)
+
     before_meeting = flow.Split().Annotation(title=_("Prepare")).Next(this.circulation).Next(this.ready)
 
-    circulation = _early(review.CIRCULATE.title, stage=Stage.CIRCULATION, asks=[review.CIRCULATE]).Next(this.rated)
+    circulation = _early(review.CIRCULATE.title, stage=CIRCULATION, asks=[review.CIRCULATE]).Next(this.rated)
 
     ready = _at_meeting(_("Prepare for the meeting"), over=conditions.meetings_ready).Next(this.count)
 
@@ -97,13 +110,13 @@ class ReviewFlow(flow.Flow):
     # -- Article 17: the review's opinions (评议意见) go out as an official letter. Rectification and its report follow.
     letter = _early(
         review.DELIVER.title,
-        stage=Stage.FEEDBACK,
+        stage=stages.FEEDBACK,
         asks=[result.GIVE_RESULT, result.READ_REMARKS, result.ANSWER, review.DELIVER],
     ).Next(this.rectification)
 
     rectification = _early(
         _("Rectification: plan, carry out, sign off, close lists"),
-        stage=Stage.RECTIFICATION,
+        stage=stages.RECTIFICATION,
         when=conditions.names(Stage.RECTIFICATION),  # a bare vote (票决) has no rectification
         asks=rectification.KINDS,
         over=lambda scope: not rectification.holds_up(scope.deputies()),
@@ -111,7 +124,7 @@ class ReviewFlow(flow.Flow):
 
     again = _early(
         _("Rate again until it is passed"),
-        stage=Stage.RATING_AGAIN,
+        stage=RATING_AGAIN,
         listed=lambda rules: "report_again" in rules.after_poor,
         asks=[review.RATE_AGAIN],
         over=nobody_is_rated_again,
@@ -120,7 +133,7 @@ class ReviewFlow(flow.Flow):
     # -- Archiving does not wait for rectification, but it does wait for repeated ratings (`review/sealing.py`).
     archive = Step(
         _("Archive the review"),
-        stage=Stage.ARCHIVE,
+        stage=stages.ARCHIVE,
         beside=["rectification"],
         who=lambda scope: [] if any(awaited_ratings(scope.plan)) else the_organiser(scope),
         page="archive",
@@ -129,7 +142,7 @@ class ReviewFlow(flow.Flow):
 
     report_upward = _early(
         _("Report to higher level"),
-        stage=Stage.REPORTING,
+        stage=stages.REPORTING,
         who=the_organiser,
         page="archive",
         over=conditions.reported_upward,

@@ -8,9 +8,10 @@ from django.utils.functional import Promise
 
 from evaluation.cycle.plan.hooks import DEFINITIONS
 from evaluation.cycle.plan.parameters import Rules
+from evaluation.cycle.plan.stages import DefinedStage
 
 if TYPE_CHECKING:
-    from evaluation.cycle.plan.models import Assessment
+    from evaluation.cycle.plan.models import Assessment, Plan
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,9 +39,19 @@ class Offer:
 
 @dataclass(frozen=True, slots=True)
 class Definition:
+    stages: Mapping[str, DefinedStage]  # by key, in their order
     steps: Callable[[Rules], list[DefinedStep]]  # those of a plan with these rules, in their order
     offers: Mapping[str, Offer]  # by the name of the step
 
 
 def defined_steps(process: str, rules: Rules) -> list[DefinedStep]:
     return DEFINITIONS[process].steps(rules)
+
+
+def stages_of(plan: Plan) -> list[DefinedStage]:
+    """Return the stages that the plan lists, in their order, without a query.
+
+    Those that the office adds with a button are included, whether or not it has pressed the button.
+    """
+    listed = {step.stage for step in defined_steps(plan.process, Rules.of(plan.parameters)) if step.is_listed}
+    return [stage for key, stage in DEFINITIONS[plan.process].stages.items() if key in listed]

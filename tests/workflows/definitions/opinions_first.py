@@ -9,11 +9,11 @@ from viewflow.workflow import flow
 
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.plan.actions.ending import finish_plan
-from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.report import todos as report
 from evaluation.cycle.result import todos as result
 from workflows import conditions, deployment
 from workflows.definitions import defines
+from workflows.flows import stages
 from workflows.flows.common import LOCK
 from workflows.flows.who import the_organiser
 from workflows.nodes import ForEach, Launch, Meet, Step
@@ -25,31 +25,31 @@ class OpinionsFirstFlow(flow.Flow):
     lock_impl = LOCK
 
     start = flow.StartHandle().Next(this.deploy)
-    deploy = Launch(this.open_reports).Next(this.each_round)
+    deploy = Launch(this.open_reports, stage=stages.DEPLOYMENT).Next(this.each_round)
     each_round = ForEach(this.rounds).Next(this.opinions)
     opinions = Step(
         "先听意见",
-        stage=Stage.OPINIONS,
+        stage=stages.OPINIONS,
         who=the_organiser,
         page="list_opinions",
         over=conditions.opinions_collected,
         after=["opinion.close_collection"],
     ).Next(this.drafting)
-    drafting = Step("再写报告", stage=Stage.DRAFTING, asks=[report.DRAFT, report.REVISE]).Next(this.review)
-    review = Step("审核", stage=Stage.REVIEW, asks=[report.DRAFT, report.REVISE, report.REVIEW]).Next(this.count)
+    drafting = Step("再写报告", stage=stages.DRAFTING, asks=[report.DRAFT, report.REVISE]).Next(this.review)
+    review = Step("审核", stage=stages.REVIEW, asks=[report.DRAFT, report.REVISE, report.REVIEW]).Next(this.count)
     count = Step(
         "开会计票",
-        stage=Stage.MEETING,
+        stage=stages.MEETING,
         who=the_organiser,
         page="meetings",
         over=conditions.counted,
         after=["result.make_results"],
     ).Next(this.feedback)
-    feedback = Step("反馈", stage=Stage.FEEDBACK, asks=[result.GIVE_RESULT, result.ANSWER]).Next(this.rounds_over)
+    feedback = Step("反馈", stage=stages.FEEDBACK, asks=[result.GIVE_RESULT, result.ANSWER]).Next(this.rounds_over)
     rounds_over = Meet().Next(this.report_upward)
     report_upward = Step(
         "先上报",
-        stage=Stage.REPORTING,
+        stage=stages.REPORTING,
         who=the_organiser,
         page="archive",
         over=conditions.reported_upward,
@@ -57,7 +57,7 @@ class OpinionsFirstFlow(flow.Flow):
     ).Next(this.archive)
     archive = Step(
         "后归档",
-        stage=Stage.ARCHIVE,
+        stage=stages.ARCHIVE,
         who=the_organiser,
         page="archive",
         over=conditions.sealed,

@@ -12,12 +12,15 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.formats import localize
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
 from evaluation.base.core.actions import atomic_action
 from evaluation.base.core.lists.name_order import NameOrder, name_key
+from evaluation.base.core.pages.action_page import ActionPage, own_congress
 from evaluation.base.core.tables import render_list, statistics_as_excel, wants_excel
+from evaluation.base.core.undoing.reversals import fixed_page
 from evaluation.base.core.views import answer, only_for, only_who_may
 from evaluation.base.roster import transitions
 from evaluation.base.roster.accounts.audiences import READ_DUTY_FILES
@@ -140,92 +143,115 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
     return render(request, "roster/deputy.html", facts)
 
 
-@require_http_methods(["GET", "POST"])
-@only_who_may(transitions.EDIT_DEPUTY)
-def edit_deputy(request: MemberRequest, number: int) -> HttpResponse:
-    person = _person(request, number)
-    seats = person.mandates.select_related("term").annotate(is_end_correctable=with_correctable_end())
+def _person(request: MemberRequest, number: int) -> Deputy:
+    return get_object_or_404(deputies_visible_to(request.membership), pk=number)
+
+
+def _mandate(request: MemberRequest, number: int) -> Mandate:
+    visible = mandates_visible_to(request.membership).select_related("deputy", "term")
+    return get_object_or_404(visible, pk=number)
+
+
+def _deputy_form(request: MemberRequest, deputy: Deputy) -> DeputyForm:
+    seats = deputy.mandates.select_related("term").annotate(is_end_correctable=with_correctable_end())
     mandates = list(seats.order_by("-term__number", "pk"))
-
-    @atomic_action
-    def save(
-        *,
-        by: Membership,
-        lock_version: int,
-        first_days: dict[Mandate, date] | None = None,
-        spans: dict[Mandate, tuple[date, date | None]] | None = None,
-        **details: str,
-    ) -> None:
-        mandates_actions.edit_deputy(deputy=person, lock_version=lock_version, facts=details, by=by)
-        for mandate, day in (first_days or {}).items():
-            mandates_actions.correct_first_day(mandate=mandate, started_on=day, by=by)
-        for mandate, (first, end) in (spans or {}).items():
-            mandates_actions.correct_days_in_office(mandate=mandate, started_on=first, ended_on=end, by=by)
-
-    return answer(
-        request,
-        save,
-        DeputyForm(posted(request), instance=copy(person), mandates=mandates),
-        template="roster/edit_deputy.html",
-        facts={"person": person},
-        message=_("Changes saved."),
-        then=redirect("deputy", number=number),
-    )
+    return DeputyForm(posted(request), instance=copy(deputy), mandates=mandates)
 
 
-@require_http_methods(["GET", "POST"])
+@atomic_action
+def _save_deputy(
+    *,
+    deputy: Deputy,
+    by: Membership,
+    lock_version: int,
+    first_days: dict[Mandate, date] | None = None,
+    spans: dict[Mandate, tuple[date, date | None]] | None = None,
+    **details: str,
+) -> None:
+    mandates_actions.edit_deputy(deputy=deputy, lock_version=lock_version, facts=details, by=by)
+    for mandate, day in (first_days or {}).items():
+        mandates_actions.correct_first_day(mandate=mandate, started_on=day, by=by)
+    for mandate, (first, end) in (spans or {}).items():
+        mandates_actions.correct_days_in_office(mandate=mandate, started_on=first, ended_on=end, by=by)
+
+
+edit_deputy = ActionPage(
+    _save_deputy,
+    _deputy_form,
+    row=_person,
+    transition=transitions.EDIT_DEPUTY,
+    guard=only_who_may(transitions.EDIT_DEPUTY),
+    title=lambda deputy: _("%(name)s: edit details") % {"name": deputy.distinct_name},
+    button=gettext_lazy("Save changes"),
+    back=lambda deputy: reverse("deputy", args=[deputy.pk]),
+    message=gettext_lazy("Changes saved."),
+)
+
+
+def _added(request: MemberRequest, mandate: Mandate) -> HttpResponse:
+    text = _("%(name)s added to the roster of term %(number)s.")
+    messages.success(request, text % {"name": mandate.deputy.name, "number": mandate.term.in_words})
+    return redirect("edit_deputy", number=mandate.deputy_id)
+
+
+_add_deputy = ActionPage(
+    mandates_actions.add_deputy,
+    lambda request, congress: AddDeputyForm(
+        posted(request), initial={"level": deputies_level(congress)}, congress=congress
+    ),
+    row=own_congress,
+    title=gettext_lazy("Add a deputy"),
+    button=gettext_lazy("Add this deputy"),
+    back=fixed_page("deputies"),
+    then=_added,
+)
+
+
 @only_who_may(transitions.ADD_DEPUTY)
 def add_deputy(request: MemberRequest) -> HttpResponse:
-    congress = request.membership.congress
-    if request.method == "GET" and not Term.objects.filter(congress=congress, ended_on=None).exists():
+    """Ask for the term first if none is running."""
+    running = Term.objects.filter(congress=request.membership.congress_id, ended_on=None)
+    if request.method == "GET" and not running.exists():
         return redirect(reverse("open_term", query={"for": "deputy"}))
-
-    def added(mandate: Mandate) -> HttpResponse:
-        words = _("%(name)s added to the roster of term %(number)s.")
-        messages.success(request, words % {"name": mandate.deputy.name, "number": mandate.term.in_words})
-        return redirect("edit_deputy", number=mandate.deputy_id)
-
-    form = AddDeputyForm(posted(request), initial={"level": deputies_level(congress)}, congress=congress)
-    return answer(
-        request,
-        partial(mandates_actions.add_deputy, congress=congress),
-        form,
-        template="roster/add_deputy.html",
-        then=added,
-    )
+    return _add_deputy(request)
 
 
-@require_http_methods(["GET", "POST"])
-@only_who_may(transitions.GRANT_LEAVE)
-def grant_leave(request: MemberRequest, number: int) -> HttpResponse:
-    mandate = _mandate(request, number)
-    known = {"reason": mandate.leave_reason, "until": mandate.leave_until}
-    return answer(
-        request,
-        partial(mandates_actions.grant_leave, mandate=mandate),
-        LeaveForm(posted(request), initial=known),
-        template="roster/grant_leave.html",
-        facts={"mandate": mandate},
-        message=_("Leave recorded. The next proposed list will take it into account."),
-        then=redirect("deputy", number=mandate.deputy_id),
-    )
+def _page_of_holder(mandate: Mandate) -> str:
+    return reverse("deputy", args=[mandate.deputy_id])
 
 
-@require_http_methods(["GET", "POST"])
-@only_who_may(transitions.MOVE_MANDATE)
-def move_mandate(request: MemberRequest, number: int) -> HttpResponse:
-    """Another group, constituency or role in the group."""
-    mandate = _mandate(request, number)
-    known = {"group": mandate.group_id, "group_role": mandate.group_role, "constituency": mandate.constituency_id}
-    return answer(
-        request,
-        partial(mandates_actions.move_mandate, mandate=mandate),
-        MoveForm(posted(request), congress=request.membership.congress, initial=known),
-        template="roster/move_mandate.html",
-        facts={"mandate": mandate},
-        message=_("Changes saved."),
-        then=redirect("deputy", number=mandate.deputy_id),
-    )
+grant_leave = ActionPage(
+    mandates_actions.grant_leave,
+    lambda request, mandate: LeaveForm(
+        posted(request), initial={"reason": mandate.leave_reason, "until": mandate.leave_until}
+    ),
+    row=_mandate,
+    guard=only_who_may(transitions.GRANT_LEAVE),
+    title=lambda mandate: _("%(name)s: leave") % {"name": mandate.deputy.distinct_name},
+    button=gettext_lazy("Record leave"),
+    back=_page_of_holder,
+    message=gettext_lazy("Leave recorded. The next proposed list will take it into account."),
+)
+
+
+def _move_form(request: MemberRequest, mandate: Mandate) -> MoveForm:
+    stored = {"group": mandate.group_id, "group_role": mandate.group_role, "constituency": mandate.constituency_id}
+    return MoveForm(posted(request), congress=request.membership.congress, initial=stored)
+
+
+move_mandate = ActionPage(
+    mandates_actions.move_mandate,
+    _move_form,
+    row=_mandate,
+    guard=only_who_may(transitions.MOVE_MANDATE),
+    title=lambda mandate: _("%(name)s: group and constituency") % {"name": mandate.deputy.distinct_name},
+    lead=gettext_lazy(
+        "An evaluation in progress stays with its original group. The change applies from the next plan."
+    ),
+    button=gettext_lazy("Save change"),
+    back=_page_of_holder,
+    message=gettext_lazy("Changes saved."),
+)
 
 
 @require_POST
@@ -275,12 +301,3 @@ def _term_asked(request: MemberRequest) -> Term | None:
     congress_id = request.membership.congress_id
     asked = (term for term in terms_of(congress_id) if str(term.number) == request.GET.get("term"))
     return next(asked, None) or term_on(congress_id, timezone.localdate())
-
-
-def _person(request: MemberRequest, number: int) -> Deputy:
-    return get_object_or_404(deputies_visible_to(request.membership), pk=number)
-
-
-def _mandate(request: MemberRequest, number: int) -> Mandate:
-    visible = mandates_visible_to(request.membership).select_related("deputy", "term")
-    return get_object_or_404(visible, pk=number)

@@ -8,12 +8,15 @@ from django.db.models import Prefetch
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
 from evaluation.base.core.installation.door import has_door
+from evaluation.base.core.pages.action_page import ActionPage, own_congress
 from evaluation.base.core.tables import render_list
+from evaluation.base.core.undoing.reversals import fixed_page
 from evaluation.base.core.views import answer, only_for, only_who_may
 from evaluation.base.roster import transitions
 from evaluation.base.roster.accounts.credentials import initial_password
@@ -21,7 +24,7 @@ from evaluation.base.roster.actions import accounts
 from evaluation.base.roster.actions import congress as congress_actions
 from evaluation.base.roster.forms.office import RoleForm, UserAndRoleForm
 from evaluation.base.roster.forms.settings import AreasForm, OfficeForm
-from evaluation.base.roster.models import Membership, User
+from evaluation.base.roster.models import Congress, Membership, User
 from evaluation.base.roster.office import organiser_of, signature_of
 from evaluation.base.roster.queries.people import names_of_users
 from evaluation.base.roster.queries.visible import users_visible_to
@@ -43,20 +46,25 @@ def settings(request: MemberRequest) -> HttpResponse:
     return render(request, "roster/settings.html", facts)
 
 
-@require_http_methods(["GET", "POST"])
-@only_who_may(transitions.SET_OFFICE)
-def set_office(request: MemberRequest) -> HttpResponse:
-    """What papers call the office, and how it is reached."""
-    congress = request.membership.congress
-    return answer(
-        request,
-        partial(congress_actions.set_office, congress=congress),
-        OfficeForm(posted(request), instance=copy(congress)),  # validation writes into the instance
-        template="roster/set_office.html",
-        facts={"organiser": organiser_of(congress), "signature": signature_of(congress)},
-        message=_("Saved. New documents will use these details."),
-        then=redirect("set_office"),
-    )
+def _names_in_documents(congress: Congress) -> str:
+    text = _("Documents currently refer to “%(organiser)s” and are signed “%(signature)s”.")
+    return text % {"organiser": organiser_of(congress), "signature": signature_of(congress)}
+
+
+set_office = ActionPage(
+    congress_actions.set_office,
+    lambda request, congress: OfficeForm(posted(request), instance=copy(congress)),  # validation writes into it
+    row=own_congress,
+    guard=only_who_may(transitions.SET_OFFICE),
+    title=gettext_lazy("Your office"),
+    lead=gettext_lazy("These names appear in documents. People who need help can call this phone number."),
+    explanation=[_names_in_documents],
+    button=gettext_lazy("Save"),
+    back=fixed_page("settings"),
+    trail=gettext_lazy("Settings"),
+    message=gettext_lazy("Saved. New documents will use these details."),
+    then=lambda _request, _congress: redirect("set_office"),
+)
 
 
 @require_http_methods(["GET", "POST"])

@@ -8,11 +8,14 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.forms.answering import posted
+from evaluation.base.core.pages.action_page import ActionPage
 from evaluation.base.core.tables import render_list
+from evaluation.base.core.undoing.reversals import fixed_page
 from evaluation.base.core.views import answer, check_form, only_who_may
 from evaluation.base.roster import transitions
 from evaluation.base.roster.accounts.credentials import initial_password
@@ -53,6 +56,11 @@ def waiting_table(request: MemberRequest) -> TableImport | None:
     return next((table for table in tables if str(table.pk) == number), None) if number else None
 
 
+def _term(request: MemberRequest, number: int) -> Term:
+    """Return the congress's term (届) with this number, or raise Http404."""
+    return get_object_or_404(Term, congress=request.membership.congress, number=number)
+
+
 def _list_asked(request: MemberRequest) -> str:
     """The page from which a term is being put right."""
     is_guided = request.GET.get("from") == "term_change" and request.membership.role == Role.ORGANISER
@@ -83,7 +91,7 @@ def open_term(request: MemberRequest) -> HttpResponse:
 @only_who_may(transitions.CORRECT_TERM)
 def correct_term(request: MemberRequest, number: int) -> HttpResponse:
     """The first day of a term was taken down wrongly."""
-    term = get_object_or_404(Term, congress=request.membership.congress, number=number)
+    term = _term(request, number)
     return answer(
         request,
         partial(congress.correct_term, term=term),
@@ -95,26 +103,22 @@ def correct_term(request: MemberRequest, number: int) -> HttpResponse:
     )
 
 
-@require_http_methods(["GET", "POST"])
-@only_who_may(transitions.REOPEN_TERM)
-def reopen_term(request: MemberRequest, number: int) -> HttpResponse:
-    term = get_object_or_404(Term, congress=request.membership.congress, number=number)
-    check_form(request, transitions.REOPEN_TERM, term)
-    return answer(
-        request,
-        partial(congress.reopen_term, term=term),
-        Form(posted(request)),
-        template="roster/reopen_term.html",
-        facts={"term": term, "back": "terms"},
-        message=_("The term runs again."),
-        then=redirect("terms"),
-    )
+reopen_term = ActionPage(
+    congress.reopen_term,
+    row=_term,
+    guard=only_who_may(transitions.REOPEN_TERM),
+    title=lambda term: _("Reopen term %(number)s") % {"number": term.in_words},
+    explanation=[gettext_lazy("The term runs again, and so do the mandates that ended with it.")],
+    button=gettext_lazy("Reopen this term"),
+    back=fixed_page("terms"),
+    message=gettext_lazy("The term runs again."),
+)
 
 
 @require_http_methods(["GET", "POST"])
 @only_who_may(transitions.TAKE_BACK_TERM)
 def take_back_term(request: MemberRequest, number: int) -> HttpResponse:
-    term, back = get_object_or_404(Term, congress=request.membership.congress, number=number), _list_asked(request)
+    term, back = _term(request, number), _list_asked(request)
     check_form(request, transitions.TAKE_BACK_TERM, term)
     return answer(
         request,
@@ -130,8 +134,7 @@ def take_back_term(request: MemberRequest, number: int) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 @only_who_may(transitions.CLOSE_TERM)
 def close_term(request: MemberRequest, number: int) -> HttpResponse:
-    """`number` is that of the term (届)."""
-    term = get_object_or_404(Term, congress=request.membership.congress, number=number)
+    term = _term(request, number)
     return answer(
         request,
         partial(congress.close_term, term=term),

@@ -12,6 +12,7 @@ from django.db import transaction
 from django.http import FileResponse, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.extraction import extract_text
@@ -19,11 +20,13 @@ from documents.forms.answering import posted
 from documents.forms.limits import WHOLE_TEXT
 from documents.stored_pictures import as_handed_out
 from evaluation.base.core.forms.photos import without_position
+from evaluation.base.core.pages.action_page import ActionPage, own_congress
 from evaluation.base.core.recording import Owner, happened_on, recording, recordings_of
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.transitions import allowed
-from evaluation.base.core.views import answer, check_form, only_for
-from evaluation.base.roster.models import Mandate, Membership
+from evaluation.base.core.undoing.reversals import fixed_page
+from evaluation.base.core.views import answer, only_for
+from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
@@ -71,20 +74,7 @@ def text(request: MemberRequest, code: str) -> HttpResponse:
     return render(request, "library/text.html", facts)
 
 
-@require_http_methods(["GET", "POST"])
-def add_text(request: MemberRequest) -> HttpResponse:
-    by = request.membership
-    check_form(request, ADD, by.congress)
-    return answer(
-        request,
-        partial(_add, congress=by.congress),
-        TextForm(posted(request), request.FILES or None),
-        template="library/add_text.html",
-        then=partial(_added, request),
-    )
-
-
-def _add(*, file: UploadedFile[bytes] | None, text: str, shelf: str, **facts: Any) -> Text:
+def _add(*, congress: Congress, file: UploadedFile[bytes] | None, text: str, shelf: str, **facts: Any) -> Text:
     """Raises the refusals of `documents.extraction` for a file that cannot be read."""
     if file and shelf != Shelf.TEMPLATE:
         text = extract_text(file.read(), str(file.name)).with_short_rows()
@@ -92,13 +82,27 @@ def _add(*, file: UploadedFile[bytes] | None, text: str, shelf: str, **facts: An
             facts["title"] = PurePath(str(file.name)).stem[:150]
         file = None
     # a picture is opened before the transaction, which must not wait for it
-    return actions.add_text(file=without_position(file) if file else None, text=text, shelf=shelf, **facts)
+    picture = without_position(file) if file else None
+    return actions.add_text(congress=congress, file=picture, text=text, shelf=shelf, **facts)
 
 
 def _added(request: MemberRequest, added: Text) -> HttpResponse:
     if Text.objects.filter(congress=added.congress_id, title=added.title, is_current=True).count() > 1:
         messages.warning(request, _("The library already has a document with this title. Both are now listed."))
     return redirect("text", added.code)
+
+
+add_text = ActionPage(
+    _add,
+    TextForm,
+    row=own_congress,
+    transition=ADD,
+    title=gettext_lazy("Add document"),
+    button=gettext_lazy("Add to library"),
+    back=fixed_page("library"),
+    trail=gettext_lazy("Library"),
+    then=_added,
+)
 
 
 @require_POST

@@ -8,11 +8,14 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
 from evaluation.base.core.forms.fields import ReasonForm
+from evaluation.base.core.pages.action_page import ActionPage
 from evaluation.base.core.tables import render_list
+from evaluation.base.core.undoing.reversals import page_by_code
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
@@ -25,7 +28,7 @@ from evaluation.work.duty.presenters.month import MonthPage
 from evaluation.work.duty.queries import activities_visible_to, people_of
 from evaluation.work.duty.states import ActivityState
 from evaluation.work.duty.tables import ActivitiesTable, PeopleTable, RecordingPeopleTable
-from evaluation.work.duty.transitions import CANCEL, EDIT, PLAN, REMIND
+from evaluation.work.duty.transitions import EDIT, PLAN, REMIND
 
 SOON = timedelta(days=30)
 LEADING = (Role.ORGANISER, Role.GROUP_LEADER, Role.PRESIDIUM)
@@ -101,19 +104,22 @@ def edit_activity(request: MemberRequest, code: str) -> HttpResponse:
     )
 
 
-@require_http_methods(["GET", "POST"])
-def cancel_activity(request: MemberRequest, code: str) -> HttpResponse:
-    found = activity_of(request.membership, code)
-    check_form(request, CANCEL, found)
-    return answer(
-        request,
-        partial(activities_actions.cancel_activity, activity=found),
-        ReasonForm(posted(request)),
-        template="duty/cancel_activity.html",
-        facts={"activity": found},
-        message=_("Activity cancelled. Deputies can see the reason in their calendars."),
-        then=redirect("activity", code),
-    )
+cancel_activity = ActionPage(
+    activities_actions.cancel_activity,
+    ReasonForm,
+    row=lambda request, code: activity_of(request.membership, code),
+    title=lambda activity: _("Cancel “%(title)s”") % {"title": activity.title},
+    explanation=[
+        gettext_lazy(
+            "Everyone invited will see the reason in their calendar. You cannot undo this. "
+            "If the activity does go ahead, plan it again."
+        )
+    ],
+    button=gettext_lazy("Cancel activity"),
+    back=page_by_code("activity"),
+    trail=lambda activity: activity.title,
+    message=gettext_lazy("Activity cancelled. Deputies can see the reason in their calendars."),
+)
 
 
 @require_POST

@@ -1,20 +1,22 @@
 """Pages on which the office records for a deputy."""
 
 from functools import partial
+from typing import Any
 
 from django import forms
 from django.db import transaction
 from django.http import Http404, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
+from django.utils.translation import gettext_lazy as _
 
 from documents.forms.answering import posted
 from evaluation.base.core.forms.recording import DAY, offer_recording
+from evaluation.base.core.pages.action_page import ActionPage
 from evaluation.base.core.recording import in_person
-from evaluation.base.core.views import answer, check_form, only_for
+from evaluation.base.core.undoing.reversals import page_by_code
+from evaluation.base.core.views import only_for
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
@@ -28,27 +30,14 @@ from evaluation.work.duty.transitions import ANSWER, OBJECT, OBJECT_TO_LIST, WIT
 from evaluation.work.duty.views.activities import activity_of
 from evaluation.work.duty.views.records import record_of
 
-PAGE = "duty/record_for_deputy.html"
+
+def _attendance(request: MemberRequest, code: str, number: int) -> Attendance:
+    return get_object_or_404(people_of(activity_of(request.membership, code)), pk=number)
 
 
-@require_http_methods(["GET", "POST"])
-@only_for(Role.ORGANISER)
-def record_reply(request: MemberRequest, code: str, number: int) -> HttpResponse:
-    """`number` is the attendance ID."""
-    attendance = get_object_or_404(people_of(activity_of(request.membership, code)), pk=number)
-    check_form(request, ANSWER, attendance)
+def _reply_form(request: MemberRequest, attendance: Attendance) -> RecordedReplyForm:
     latest = min(timezone.localdate(), timezone.localdate(attendance.activity.begins_at))
-    form = RecordedReplyForm(posted(request), initial={DAY: latest})
-    return answer(
-        request,
-        partial(_reply, attendance=attendance),
-        offer_recording(form, request, ANSWER, attendance),
-        template=PAGE,
-        facts=_context(attendance, _("Record a reply or leave")),
-        message=_("Entry recorded."),
-        then=redirect("activity", code),
-        edits=False,
-    )
+    return offer_recording(RecordedReplyForm(posted(request), initial={DAY: latest}), request, ANSWER, attendance)
 
 
 @transaction.atomic
@@ -58,46 +47,48 @@ def _reply(*, attendance: Attendance, by: Membership, reply: str, reason: str) -
         decide_leave(attendance=attendance, by=in_person(by), granted=True)
 
 
-@require_http_methods(["GET", "POST"])
-@only_for(Role.ORGANISER)
-def record_attendance_objection(request: MemberRequest, code: str, number: int) -> HttpResponse:
-    attendance = get_object_or_404(people_of(activity_of(request.membership, code)), pk=number)
-    check_form(request, OBJECT_TO_LIST, attendance)
-    return answer(
-        request,
-        partial(object_to_attendance, attendance=attendance),
-        offer_recording(WordsForm(posted(request)), request, OBJECT_TO_LIST, attendance),
-        template=PAGE,
-        facts=_context(attendance, _("Record an objection")),
-        message=_("Entry recorded."),
-        then=redirect("activity", code),
-    )
+_recording_page = partial(
+    ActionPage[Any],
+    guard=only_for(Role.ORGANISER),
+    lead=lambda row: row.mandate.deputy.distinct_name,
+    button=_("Save entry"),
+    message=_("Entry recorded."),
+)
+_attendance_page = partial(
+    _recording_page,
+    row=_attendance,
+    back=lambda attendance: reverse("activity", args=[attendance.activity.code]),
+    trail=lambda attendance: str(attendance.activity),
+)
+_record_page = partial(
+    _recording_page,
+    row=lambda request, code: record_of(request.membership, code),
+    back=page_by_code("record"),
+    trail=str,
+)
+
+record_reply = _attendance_page(_reply, _reply_form, transition=ANSWER, title=_("Record a reply or leave"), edits=False)
+record_attendance_objection = _attendance_page(
+    object_to_attendance,
+    lambda request, attendance: offer_recording(WordsForm(posted(request)), request, OBJECT_TO_LIST, attendance),
+    title=_("Record an objection"),
+)
+_FOR_CLAIMANT = {
+    "object": _record_page(
+        object_to_record,
+        lambda request, record: offer_recording(WordsForm(posted(request)), request, OBJECT, record),
+        title=_("Record an objection"),
+    ),
+    "withdraw": _record_page(
+        withdraw_record,
+        lambda request, record: offer_recording(forms.Form(posted(request)), request, WITHDRAW, record),
+        title=_("Record a withdrawal"),
+    ),
+}
 
 
-def _context(attendance: Attendance, heading: str) -> dict[str, object]:
-    activity = attendance.activity
-    back = reverse("activity", args=[activity.code])
-    return {"heading": heading, "deputy": attendance.mandate.deputy, "subject": activity, "back": back}
-
-
-@require_http_methods(["GET", "POST"])
-@only_for(Role.ORGANISER)
 def record_for_claimant(request: MemberRequest, code: str, name: str) -> HttpResponse:
     """The deputy objects to the decision on an entry (`object`), or takes the entry back (`withdraw`)."""
-    record = record_of(request.membership, code)
-    if name not in {"object", "withdraw"}:
+    if name not in _FOR_CLAIMANT:
         raise Http404
-    objects = name == "object"
-    transition = OBJECT if objects else WITHDRAW
-    check_form(request, transition, record)
-    heading = _("Record an objection") if objects else _("Record a withdrawal")
-    back = reverse("record", args=[code])
-    return answer(
-        request,
-        partial(object_to_record if objects else withdraw_record, record=record),
-        offer_recording((WordsForm if objects else forms.Form)(posted(request)), request, transition, record),
-        template=PAGE,
-        facts={"heading": heading, "deputy": record.mandate.deputy, "subject": record, "back": back},
-        message=_("Entry recorded."),
-        then=redirect(back),
-    )
+    return _FOR_CLAIMANT[name](request, code=code)

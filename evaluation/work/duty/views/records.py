@@ -10,16 +10,18 @@ from django.forms import BaseForm, Form
 from django.http import FileResponse, Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
 from documents.forms.seen import decides_on
 from documents.forms.stale_pages import conflict_in, remember, saving
 from evaluation.base.core.lists.name_order import name_key
+from evaluation.base.core.pages.action_page import ActionPage, own_congress
 from evaluation.base.core.tables import render_list
-from evaluation.base.core.views import answer, check_form, do_each, year_asked
-from evaluation.base.roster.models import Membership
+from evaluation.base.core.undoing.reversals import fixed_page
+from evaluation.base.core.views import answer, do_each, year_asked
+from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.actions import records as records_actions
@@ -123,20 +125,20 @@ def records(request: MemberRequest) -> HttpResponse:
     return render_list(request, RecordsTable(found), "duty/records.html", facts)
 
 
-@require_http_methods(["GET", "POST"])
-def record_rules(request: MemberRequest) -> HttpResponse:
-    """How many checks an entry needs, and whether deputies are reminded."""
-    congress = request.membership.congress
-    check_form(request, SET_RULES, congress)
-    known = DutyRules.objects.filter(congress=congress).first() or DutyRules()
-    return answer(
-        request,
-        partial(records_actions.set_rules, congress=congress),
-        RulesForm(posted(request), rules=known),
-        template="duty/record_rules.html",
-        message=_("Entry rules saved."),
-        then=redirect("records"),
-    )
+def _rules_form(request: MemberRequest, congress: Congress) -> RulesForm:
+    return RulesForm(posted(request), rules=DutyRules.objects.filter(congress=congress).first() or DutyRules())
+
+
+record_rules = ActionPage(
+    records_actions.set_rules,
+    _rules_form,
+    row=own_congress,
+    title=gettext_lazy("Checks and reminders"),
+    button=gettext_lazy("Save rules"),
+    back=fixed_page("records"),
+    trail=gettext_lazy("Duty entries"),
+    message=gettext_lazy("Entry rules saved."),
+)
 
 
 @require_http_methods(["GET", "POST"])

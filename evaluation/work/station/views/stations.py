@@ -6,13 +6,16 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
 from documents.pictures.poster import Poster, draw_poster
 from evaluation.base.core.drawings import as_picture, qr
 from evaluation.base.core.forms.recording import offer_recording
+from evaluation.base.core.pages.action_page import ActionPage, own_congress
 from evaluation.base.core.tables import render_list
+from evaluation.base.core.undoing.reversals import fixed_page, page_by_code
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.accounts.credentials import grouped
 from evaluation.base.roster.models import Membership
@@ -26,14 +29,16 @@ from evaluation.work.station.presenters import Rota, StationPage
 from evaluation.work.station.queries import RuleBook, stations_visible_to, with_sums
 from evaluation.work.station.rules import LIMITS
 from evaluation.work.station.tables import StationsTable
-from evaluation.work.station.transitions import ADD, ANNOUNCE, CLOSE_DAY, EDIT, HEAR, PLAN_ROTA, SET_RULES
+from evaluation.work.station.transitions import ADD, ANNOUNCE, CLOSE_DAY, HEAR, PLAN_ROTA, SET_RULES
 from evaluation.work.station.wording import LIMIT_WORDS
-
-FORM = "station/form.html"
 
 
 def station_of(by: Membership, code: str) -> Station:
     return get_object_or_404(stations_visible_to(by), code=code)
+
+
+def _station(request: MemberRequest, code: str) -> Station:
+    return station_of(request.membership, code)
 
 
 @require_safe
@@ -47,18 +52,16 @@ def stations(request: MemberRequest) -> HttpResponse:
     return render_list(request, StationsTable(with_sums(found)), "station/stations.html", {"adds": adds})
 
 
-@require_http_methods(["GET", "POST"])
-def add_station(request: MemberRequest) -> HttpResponse:
-    by = request.membership
-    check_form(request, ADD, by.congress)
-    return answer(
-        request,
-        partial(stations_actions.add_station, congress=by.congress),
-        StationForm(posted(request), by=by),
-        template=FORM,
-        facts={"title": _("Add a station"), "button": _("Add station")},
-        then=lambda made: redirect("station", made.code),
-    )
+add_station = ActionPage(
+    stations_actions.add_station,
+    lambda request, _congress: StationForm(posted(request), by=request.membership),
+    row=own_congress,
+    title=gettext_lazy("Add a station"),
+    button=gettext_lazy("Add station"),
+    back=fixed_page("stations"),
+    trail=gettext_lazy("Liaison stations"),
+    then=lambda _request, added: redirect("station", added.code),
+)
 
 
 @require_safe
@@ -67,49 +70,42 @@ def station(request: MemberRequest, code: str) -> HttpResponse:
     return render(request, "station/station.html", {"page": StationPage(found, request.membership)})
 
 
-@require_http_methods(["GET", "POST"])
-def edit_station(request: MemberRequest, code: str) -> HttpResponse:
-    by, found = request.membership, station_of(request.membership, code)
-    check_form(request, EDIT, found)
-    return answer(
-        request,
-        partial(stations_actions.edit_station, station=found),
-        StationForm(posted(request), by=by, station=found),
-        template=FORM,
-        facts={"title": _("Edit station"), "button": _("Save station"), "station": found},
-        then=redirect("station", code),
-    )
+edit_station = ActionPage(
+    stations_actions.edit_station,
+    lambda request, station: StationForm(posted(request), by=request.membership, station=station),
+    row=_station,
+    title=gettext_lazy("Edit station"),
+    button=gettext_lazy("Save station"),
+    back=page_by_code("station"),
+    trail=str,
+)
 
 
-@require_http_methods(["GET", "POST"])
-def plan_rota(request: MemberRequest, code: str) -> HttpResponse:
-    found = station_of(request.membership, code)
-    check_form(request, PLAN_ROTA, found)
-    return answer(
-        request,
-        partial(rota.plan_rota, station=found),
-        RotaForm(posted(request)),
-        template=FORM,
-        facts={"title": _("Schedule reception days"), "button": _("Schedule these days"), "station": found},
-        message=_("Reception days scheduled and added to each deputy's calendar."),
-        then=redirect("station", code),
-    )
+plan_rota = ActionPage(
+    rota.plan_rota,
+    RotaForm,
+    row=_station,
+    title=gettext_lazy("Schedule reception days"),
+    button=gettext_lazy("Schedule these days"),
+    back=page_by_code("station"),
+    trail=str,
+    message=gettext_lazy("Reception days scheduled and added to each deputy's calendar."),
+)
 
 
-@require_http_methods(["GET", "POST"])
-def record_reception(request: MemberRequest, code: str) -> HttpResponse:
-    """The form comes back empty, for the next day of the paper register."""
-    station = station_of(request.membership, code)
-    check_form(request, PLAN_ROTA, station)
-    return answer(
-        request,
-        partial(rota.record_reception, station=station),
-        PastReceptionForm(posted(request), station=station),
-        template=FORM,
-        facts={"title": _("Record a past reception"), "button": _("Record reception"), "station": station},
-        message=_("The reception is recorded. You can enter the next one."),
-        then=redirect("record_reception", code),
-    )
+# The form comes back empty, for the next day of the paper register.
+record_reception = ActionPage(
+    rota.record_reception,
+    lambda request, station: PastReceptionForm(posted(request), station=station),
+    row=_station,
+    transition=PLAN_ROTA,
+    title=gettext_lazy("Record a past reception"),
+    button=gettext_lazy("Record reception"),
+    back=page_by_code("station"),
+    trail=str,
+    message=gettext_lazy("The reception is recorded. You can enter the next one."),
+    then=lambda request, _reception: redirect(request.path),
+)
 
 
 @require_POST

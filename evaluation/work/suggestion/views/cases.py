@@ -7,15 +7,18 @@ from django.db.models import Q
 from django.http import FileResponse, Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.forms.answering import posted
 from documents.forms.seen import decides_on
 from evaluation.base.cases.photos import send_photo
 from evaluation.base.core.forms.recording import offer_recording
+from evaluation.base.core.pages.action_page import ActionPage
 from evaluation.base.core.tables import render_list, wants_excel
+from evaluation.base.core.undoing.reversals import fixed_page, page_by_code
 from evaluation.base.core.views import answer, check_form
-from evaluation.base.roster.models import Membership
+from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.work.suggestion.actions.raisers import edit, write
@@ -38,7 +41,7 @@ from evaluation.work.suggestion.queries import (
 from evaluation.work.suggestion.recording import readers, reply_before_receipt
 from evaluation.work.suggestion.states import Kind
 from evaluation.work.suggestion.tables import SuggestionsTable
-from evaluation.work.suggestion.transitions import ANSWER, EDIT, HAND_OVER, IMPORT, WRITE
+from evaluation.work.suggestion.transitions import ANSWER, HAND_OVER, IMPORT, WRITE
 from evaluation.work.suggestion.views.moves import moves_for, offered
 
 TABS = {"over": ~STILL_OPEN, "key": ~Q(supervision=""), "motions": Q(kind=Kind.MOTION), "all": Q()}
@@ -76,20 +79,28 @@ def _seated_as_deputy(request: MemberRequest) -> Membership | None:
     return next((role for role in here if role.role == Role.DEPUTY and mandates_of(role).exists()), None)
 
 
+def _own_mandate(request: MemberRequest) -> Mandate:
+    WRITE.permit_role(request.membership)
+    return get_object_or_404(mandates_of(request.membership).order_by("pk")[:1])
+
+
+_write_suggestion = ActionPage(
+    write,
+    lambda request, mandate: SuggestionForm(posted(request), request.FILES or None, mandate=mandate),
+    row=_own_mandate,
+    title=gettext_lazy("Write a suggestion"),
+    button=gettext_lazy("Save and view"),
+    back=fixed_page("suggestions"),
+    trail=gettext_lazy("Suggestions"),
+    then=lambda _request, draft: redirect("suggestion", draft.code),
+)
+
+
 @require_http_methods(["GET", "POST"])
 def write_suggestion(request: MemberRequest) -> HttpResponse:
-    by = request.membership
-    if IMPORT.role_may(by):  # the office writes none of its own
+    if IMPORT.role_may(request.membership):  # the office writes none of its own
         return redirect("record_paper_suggestion")
-    WRITE.permit_role(by)
-    mandate = get_object_or_404(mandates_of(by).order_by("pk")[:1])
-    return answer(
-        request,
-        partial(write, mandate=mandate),
-        SuggestionForm(posted(request), request.FILES or None, mandate=mandate),
-        template="suggestion/write_suggestion.html",
-        then=lambda new: redirect("suggestion", new.code),
-    )
+    return _write_suggestion(request)
 
 
 def suggestion_of(by: Membership, code: str) -> Suggestion:
@@ -108,19 +119,20 @@ def suggestion_photo(request: MemberRequest, code: str, number: int) -> FileResp
     return send_photo(suggestion_of(request.membership, code), number)
 
 
-@require_http_methods(["GET", "POST"])
-def edit_suggestion(request: MemberRequest, code: str) -> HttpResponse:
-    found = suggestion_of(request.membership, code)
-    check_form(request, EDIT, found)
-    mandate = found.signers.select_related("mandate").get(leads=True).mandate
-    return answer(
-        request,
-        partial(edit, suggestion=found),
-        SuggestionForm(posted(request), request.FILES or None, mandate=mandate, suggestion=found),
-        template="suggestion/write_suggestion.html",
-        facts={"suggestion": found},
-        then=redirect("suggestion", code),
-    )
+def _edit_form(request: MemberRequest, suggestion: Suggestion) -> SuggestionForm:
+    mandate = suggestion.signers.select_related("mandate").get(leads=True).mandate
+    return SuggestionForm(posted(request), request.FILES or None, mandate=mandate, suggestion=suggestion)
+
+
+edit_suggestion = ActionPage(
+    edit,
+    _edit_form,
+    row=lambda request, code: suggestion_of(request.membership, code),
+    title=gettext_lazy("Edit suggestion"),
+    button=gettext_lazy("Save and view"),
+    back=page_by_code("suggestion"),
+    trail=lambda suggestion: suggestion.title,
+)
 
 
 @require_http_methods(["GET", "POST"])

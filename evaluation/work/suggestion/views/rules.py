@@ -1,15 +1,15 @@
 """Views for an office's handling rules. Everyone can read them; the organiser sets them."""
 
-from functools import partial
-
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods
 
 from documents.forms.answering import posted
-from evaluation.base.core.views import answer
+from evaluation.base.core.pages.action_page import ActionPage, own_congress
+from evaluation.base.core.undoing.reversals import fixed_page
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.work.suggestion.actions.office import set_rules
 from evaluation.work.suggestion.forms.rules import RulesForm
@@ -42,15 +42,17 @@ def handling_rules(request: MemberRequest) -> HttpResponse:
     )
 
 
-@require_http_methods(["GET", "POST"])
-def change_rules(request: MemberRequest) -> HttpResponse:
-    by = request.membership
-    SET_RULES.permit_role(by)
-    return answer(
-        request,
-        partial(set_rules, congress=by.congress),
-        RulesForm(posted(request), rules=RuleBook(by.congress_id).on()),
-        template="suggestion/change_rules.html",
-        message=_("The rules have been saved."),
-        then=redirect("handling_rules"),
-    )
+change_rules = ActionPage(
+    set_rules,
+    lambda request, congress: RulesForm(posted(request), rules=RuleBook(congress.pk).on()),
+    row=own_congress,
+    title=gettext_lazy("Edit handling rules"),
+    lead=gettext_lazy(
+        "Leave blank anything your rules do not cover. "
+        "No deadline will be set, except that further handling gets the time to reply."
+    ),
+    button=gettext_lazy("Use these rules"),
+    back=fixed_page("handling_rules"),
+    trail=gettext_lazy("Handling rules"),
+    message=gettext_lazy("The rules have been saved."),
+)

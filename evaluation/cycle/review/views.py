@@ -10,12 +10,15 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
 from documents.forms.stale_pages import remember
 from evaluation.base.core.models import Todo
+from evaluation.base.core.pages.action_page import ActionPage, own_congress
 from evaluation.base.core.transitions import allowed
+from evaluation.base.core.undoing.reversals import fixed_page
 from evaluation.base.core.views import answer, only_who_may
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
@@ -51,16 +54,18 @@ def list_reviews(request: MemberRequest) -> HttpResponse:
     return render(request, "review/list.html", context)
 
 
-@require_http_methods(["GET", "POST"])
-@only_who_may(CREATE)
-def start_review(request: MemberRequest) -> HttpResponse:
-    return answer(
-        request,
-        partial(actions.start_review, congress=request.membership.congress),
-        StartForm(posted(request), initial={"scheme": "department"}),
-        template="review/start.html",
-        then=lambda plan: redirect("publish_plan", plan.code),
-    )
+start_review = ActionPage(
+    actions.start_review,
+    lambda request, _congress: StartForm(posted(request), initial={"scheme": "department"}),
+    row=own_congress,
+    transition=CREATE,
+    guard=only_who_may(CREATE),
+    title=gettext_lazy("Start a review"),
+    button=gettext_lazy("Draw up the plan"),
+    back=fixed_page("list_reviews"),
+    trail=gettext_lazy("Work reviews"),
+    then=lambda _request, plan: redirect("publish_plan", plan.code),
+)
 
 
 def _page(request: MemberRequest, code: str) -> ReviewPage:

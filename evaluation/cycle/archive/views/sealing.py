@@ -8,10 +8,13 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms.answering import posted
 from documents.rollback import atomic_with_files
+from evaluation.base.core.pages.action_page import ActionPage
+from evaluation.base.core.undoing.reversals import page_by_code
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
@@ -118,19 +121,18 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
     )
 
 
-@require_http_methods(["GET", "POST"])
-def address_upward(request: MemberRequest, code: str) -> HttpResponse:
-    plan = plan_of(request, code)
-    check_form(request, REPORT, plan)
-    return answer(
-        request,
-        partial(choose_addressee, plan=plan),
-        AddresseeForm(posted(request), initial={"to": addressee_of(plan)}),
-        template="archive/address_upward.html",
-        facts={"plan": plan},
-        message=_("Saved."),
-        then=redirect("report_upward", code),
-    )
+address_upward = ActionPage(
+    choose_addressee,
+    lambda request, plan: AddresseeForm(posted(request), initial={"to": addressee_of(plan)}),
+    row=plan_of,
+    transition=REPORT,
+    title=gettext_lazy("Change the addressee"),
+    lead=lambda plan: plan.title,
+    button=gettext_lazy("Save"),
+    back=page_by_code("report_upward"),
+    trail=gettext_lazy("Record report to higher level"),
+    message=gettext_lazy("Saved."),
+)
 
 
 @require_http_methods(["GET", "POST"])

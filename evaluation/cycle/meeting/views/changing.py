@@ -7,10 +7,13 @@ from django.db import transaction
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms.answering import posted
 from evaluation.base.core.forms.fields import ReasonForm
+from evaluation.base.core.pages.action_page import ActionPage
+from evaluation.base.core.undoing.reversals import page_by_code
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
@@ -21,7 +24,6 @@ from evaluation.cycle.meeting.proceedings.spelling import correction_note, names
 from evaluation.cycle.meeting.queries import agenda_of, rules_of
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.meeting.transitions import (
-    CHANGE,
     CORRECT_NAME,
     SET_DELIVERY,
     SETTLE_CHANGES,
@@ -33,20 +35,25 @@ from evaluation.cycle.meeting.views.preparing import MEETING
 from evaluation.cycle.meeting.views.sheet import SHEET, pressed_there
 
 
-@require_http_methods(["GET", "POST"])
-def change_meeting(request: MemberRequest, code: str) -> HttpResponse:
-    meeting = meeting_of(request, code)
-    check_form(request, CHANGE, meeting)
-    form = AfterwardsForm if meeting.state == MeetingState.CLOSED else ChangeForm
-    return answer(
-        request,
-        partial(change.change_meeting, meeting=meeting),
-        form(posted(request), meeting=meeting),
-        template="meeting/change_meeting.html",
-        facts={"meeting": meeting},
-        message=_("Changes saved."),
-        then=redirect("meeting", code),
-    )
+def _is_closed(meeting: Meeting) -> bool:
+    return meeting.state == MeetingState.CLOSED
+
+
+change_meeting = ActionPage(
+    change.change_meeting,
+    lambda request, meeting: (AfterwardsForm if _is_closed(meeting) else ChangeForm)(posted(request), meeting=meeting),
+    row=meeting_of,
+    title=lambda meeting: _("Details for the minutes") if _is_closed(meeting) else _("Change meeting details"),
+    lead=lambda meeting: (
+        _("The votes and results stay as they are, and no document calls this a correction.")
+        if _is_closed(meeting)
+        else _("The agenda and the list stay. After saving, you see what to print again and whom to tell.")
+    ),
+    button=gettext_lazy("Save changes"),
+    back=page_by_code("meeting"),
+    trail=gettext_lazy("Back to meeting"),
+    message=gettext_lazy("Changes saved."),
+)
 
 
 @require_POST

@@ -9,11 +9,14 @@ from django.contrib import messages
 from django.db.models import Prefetch
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms.answering import posted
 from evaluation.base.core.forms.scans import ScannedFile
+from evaluation.base.core.pages.action_page import ActionPage
 from evaluation.base.core.recording import recording
 from evaluation.base.core.transitions import allowed
 from evaluation.base.core.views import answer, check_form
@@ -30,7 +33,7 @@ from evaluation.cycle.result.follow_up.queries import (
     talk_reader,
     talks_visible_to,
 )
-from evaluation.cycle.result.follow_up.transitions import CORRECT_TALK, PUBLISH, RECORD_TALK
+from evaluation.cycle.result.follow_up.transitions import PUBLISH, RECORD_TALK
 from evaluation.cycle.result.grading.poor_results import is_poor_result
 from evaluation.cycle.result.models import Publication, Talk
 from evaluation.cycle.result.queries import results, visible_to
@@ -71,27 +74,28 @@ def _talk(request: MemberRequest, code: str, number: int) -> Talk:
     return get_object_or_404(talks_visible_to(request.membership), result__assessment__code=code, pk=number)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-def correct_talk(request: MemberRequest, code: str, number: int) -> HttpResponse:
-    talk = _talk(request, code, number)
-    check_form(request, CORRECT_TALK, talk)
-    initial = {
+def _correction_form(request: MemberRequest, talk: Talk) -> TalkForm:
+    stored = {
         "held": "yes" if talk.held else "no",
         "day": talk.day,
         "talked_by": talk.talked_by,
         "summary": talk.summary,
     }
-    form = TalkForm(posted(request), initial=initial)
+    form = TalkForm(posted(request), initial=stored)
     del form.fields["scans"]
-    return answer(
-        request,
-        partial(actions.correct_talk, talk=talk),
-        form,
-        template="result/correct_talk.html",
-        facts={"talk": talk},
-        message=_("Correction recorded."),
-        then=redirect("talks", code),
-    )
+    return form
+
+
+correct_talk = ActionPage(
+    actions.correct_talk,
+    _correction_form,
+    row=_talk,
+    title=gettext_lazy("Correct words or days"),
+    button=gettext_lazy("Record correction"),
+    back=lambda talk: reverse("talks", args=[talk.assessment.code]),
+    trail=lambda talk: _("Talks with %(name)s") % {"name": talk.assessment.subject.name},
+    message=gettext_lazy("Correction recorded."),
+)
 
 
 @require_POST

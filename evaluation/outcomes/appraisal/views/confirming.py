@@ -9,6 +9,7 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.errors import Refusal
@@ -16,7 +17,9 @@ from documents.forms.answering import posted
 from documents.forms.merging import proposed
 from documents.forms.stale_pages import remember
 from evaluation.base.core.forms.recording import offer_recording
+from evaluation.base.core.pages.action_page import ActionPage
 from evaluation.base.core.transitions import Transition, allowed, may_record
+from evaluation.base.core.undoing.reversals import page_by_code
 from evaluation.base.core.views import answer, check_form, only_for, only_who_may
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
@@ -34,7 +37,7 @@ from evaluation.outcomes.appraisal.forms.appraisals import (
 from evaluation.outcomes.appraisal.forms.cases import CasesForm
 from evaluation.outcomes.appraisal.forms.scheme import SchemeForm
 from evaluation.outcomes.appraisal.models import Appraisal, DeputyAppraisal
-from evaluation.outcomes.appraisal.presenters.appraisal import AppraisalPage, RowPage
+from evaluation.outcomes.appraisal.presenters.appraisal import AppraisalPage, RowPage, title_of
 from evaluation.outcomes.appraisal.queries import (
     appraisals_of,
     awaited_count,
@@ -57,8 +60,12 @@ from evaluation.outcomes.appraisal.transitions import (
 from evaluation.outcomes.appraisal.working_out import follow_records
 
 
+def _visible_appraisal(request: MemberRequest, code: str) -> Appraisal:
+    return get_object_or_404(appraisals_of(request.membership), code=code)
+
+
 def _appraisal(request: MemberRequest, code: str, transition: Transition[Appraisal]) -> Appraisal:
-    appraisal = get_object_or_404(appraisals_of(request.membership), code=code)
+    appraisal = _visible_appraisal(request, code)
     check_form(request, transition, appraisal)
     return appraisal
 
@@ -124,11 +131,31 @@ def end_check(request: MemberRequest, code: str) -> HttpResponse:
     return _step(request, appraisal, end, form, "end_check", _("The check has ended."))
 
 
-@require_http_methods(["GET", "POST"])
-@only_who_may(REOPEN)
-def reopen_appraisal(request: MemberRequest, code: str) -> HttpResponse:
-    appraisal, form = _appraisal(request, code, REOPEN), ReopenForm(posted(request))
-    return _step(request, appraisal, appraising.reopen_appraisal, form, "reopen", _("Appraisal reopened."))
+def _conversion_note(appraisal: Appraisal) -> str:
+    if not AppraisalPage(appraisal).converts_points:
+        return ""
+    return _(
+        "Points are converted by days of service again. "
+        "After a change of term, service counts until the term ended, so every score may change."
+    )
+
+
+reopen_appraisal = ActionPage(
+    appraising.reopen_appraisal,
+    ReopenForm,
+    row=_visible_appraisal,
+    guard=only_who_may(REOPEN),
+    title=gettext_lazy("Reopen appraisal"),
+    lead=gettext_lazy(
+        "The results are taken back and counted afresh, and deputies are told. "
+        "The old results and your reason are kept."
+    ),
+    explanation=[_conversion_note],
+    button=gettext_lazy("Reopen appraisal"),
+    back=page_by_code("appraisal"),
+    trail=title_of,
+    message=gettext_lazy("Appraisal reopened."),
+)
 
 
 @require_safe

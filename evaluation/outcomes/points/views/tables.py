@@ -9,11 +9,14 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
 from documents.forms.seen import decides_on
+from evaluation.base.core.pages.action_page import ActionPage
 from evaluation.base.core.transitions import allowed
+from evaluation.base.core.undoing.reversals import page_by_code
 from evaluation.base.core.views import answer, check_form, only_who_may
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.outcomes.points import actions
@@ -88,21 +91,28 @@ def edit_points(request: MemberRequest, code: str) -> HttpResponse:
     )
 
 
-@require_http_methods(["GET", "POST"])
-@only_who_may(ADOPT)
-def adopt_points(request: MemberRequest, code: str) -> HttpResponse:
-    table = _table(request, code)
-    check_form(request, ADOPT, table)
-    return answer(
-        request,
-        partial(actions.adopt_table, table=table),
-        decides_on(AdoptForm(posted(request), initial={"year": timezone.localdate().year}), table, table.lock_version),
-        template="points/adopt_table.html",
-        facts={"table": table},
-        message=_("The table is now in force. All deputies can view it."),
-        then=redirect("points_rules"),
-        edits=False,
-    )
+def _adopt_form(request: MemberRequest, table: PointsTable) -> AdoptForm:
+    form = AdoptForm(posted(request), initial={"year": timezone.localdate().year})
+    return decides_on(form, table, table.lock_version)
+
+
+adopt_points = ActionPage(
+    actions.adopt_table,
+    _adopt_form,
+    row=_table,
+    guard=only_who_may(ADOPT),
+    title=gettext_lazy("Adopt points table"),
+    lead=gettext_lazy(
+        "Once adopted, it is used for scoring and all deputies can view it. "
+        "You cannot edit it, but you can replace it with a new table."
+    ),
+    button=gettext_lazy("Adopt table"),
+    back=page_by_code("try_points"),
+    trail=gettext_lazy("Last year under the new table"),
+    message=gettext_lazy("The table is now in force. All deputies can view it."),
+    then=lambda _request, _table: redirect("points_rules"),
+    edits=False,
+)
 
 
 @require_POST

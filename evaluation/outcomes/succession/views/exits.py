@@ -8,15 +8,19 @@ from typing import Any
 from django.contrib import messages
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
 from evaluation.base.core.forms.recording import DAY, add_recording_fields
 from evaluation.base.core.forms.scans import ScannedFile
+from evaluation.base.core.pages.action_page import ActionPage, own_congress
 from evaluation.base.core.papers import send_office_paper
 from evaluation.base.core.recording import recording
 from evaluation.base.core.tables import looked_for, render_list
+from evaluation.base.core.undoing.reversals import fixed_page
 from evaluation.base.core.views import answer, check_form, only_for, only_who_may
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.queries.lists import latest_term
@@ -72,18 +76,19 @@ def appraisal_flags(request: MemberRequest, code: str) -> HttpResponse:
     return redirect("exit_cases")
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@only_who_may(transitions.SET_GROUNDS)
-def set_grounds(request: MemberRequest) -> HttpResponse:
-    congress = request.membership.congress
-    return answer(
-        request,
-        partial(exits.set_grounds, congress=congress),
-        GroundsForm(posted(request), grounds=Grounds(congress.pk)),
-        template="succession/grounds.html",
-        message=_("Changes saved."),
-        then=redirect("exit_cases"),
-    )
+set_grounds = ActionPage(
+    exits.set_grounds,
+    lambda request, congress: GroundsForm(posted(request), grounds=Grounds(congress.pk)),
+    row=own_congress,
+    guard=only_who_may(transitions.SET_GROUNDS),
+    title=gettext_lazy("List of grounds"),
+    explanation=[
+        gettext_lazy("Make this list match your own rules. A ground only raises a flag: people decide what follows.")
+    ],
+    button=gettext_lazy("Save list of grounds"),
+    back=fixed_page("exit_cases"),
+    message=gettext_lazy("Changes saved."),
+)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -152,23 +157,23 @@ def record_step(request: MemberRequest, code: str, kind: str) -> HttpResponse:
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@only_who_may(transitions.CORRECT_STEP)
-def correct_step(request: MemberRequest, code: str, number: int) -> HttpResponse:
-    step = _step(request, code, number)
+def _correct_with_scans(
+    *, step: ExitStep, scans: Sequence[ScannedFile], day: date, by: Membership, **typed: Any
+) -> None:
+    exits.correct_step(step=step, day=day, by=recording(by, on=day, scans=scans) if scans else by, **typed)
 
-    def correct(*, scans: Sequence[ScannedFile], day: date, by: Membership, **typed: Any) -> None:
-        exits.correct_step(step=step, day=day, by=recording(by, on=day, scans=scans) if scans else by, **typed)
 
-    return answer(
-        request,
-        correct,
-        CorrectStepForm(posted(request), request.FILES or None, step=step),
-        template="succession/step.html",
-        facts={"case": step.case, "title": _("Correct or add scans")},
-        message=_("Correction recorded."),
-        then=redirect("exit_case", code),
-    )
+correct_step = ActionPage(
+    _correct_with_scans,
+    lambda request, step: CorrectStepForm(posted(request), request.FILES or None, step=step),
+    row=_step,
+    transition=transitions.CORRECT_STEP,
+    guard=only_who_may(transitions.CORRECT_STEP),
+    title=lambda step: f"{step.case.mandate.distinct_name} · " + _("Correct or add scans"),
+    button=gettext_lazy("Save"),
+    back=lambda step: reverse("exit_case", args=[step.case.code]),
+    message=gettext_lazy("Correction recorded."),
+)
 
 
 @require_POST

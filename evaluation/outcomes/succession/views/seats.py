@@ -9,13 +9,17 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
 from evaluation.base.core.lists.long_exports import leave_to_worker
+from evaluation.base.core.pages.action_page import ActionPage
 from evaluation.base.core.papers import send_office_paper
 from evaluation.base.core.tables import rows_as_excel, wants_excel
-from evaluation.base.core.views import answer, check_form, only_who_may
+from evaluation.base.core.undoing.reversals import fixed_page
+from evaluation.base.core.views import answer, only_who_may
+from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.office import congress_itself
 from evaluation.base.roster.queries.lists import latest_term
 from evaluation.base.roster.queries.visible import mandates_visible_to
@@ -128,21 +132,25 @@ def _earlier_term(congress_id: int, first: date, last: date) -> dict[str, object
     return {"term": term, "earlier": before, "earlier_address": address}
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@only_who_may(transitions.BY_ELECT)
-def record_by_election(request: MemberRequest, number: int) -> HttpResponse:
-    by = request.membership
-    mandate = get_object_or_404(mandates_visible_to(by), pk=number)
-    check_form(request, transitions.BY_ELECT, mandate)
-    return answer(
-        request,
-        partial(seats.record_by_election, mandate=mandate),
-        ByElectionForm(posted(request), by=by, vacancy=mandate),
-        template="succession/record_by_election.html",
-        facts={"mandate": mandate},
-        message=_("By-election recorded. Add the deputy's details on their page, and go through the steps below."),
-        then=redirect("by_elections"),
-    )
+def _vacancy(mandate: Mandate) -> str:
+    constituency = mandate.constituency.name if mandate.constituency else ""
+    since = _("Vacant from %(day)s.") % {"day": mandate.end_in_words}
+    return f"{constituency} {since}" + _("The successor takes over the level, town, constituency and group.")
+
+
+record_by_election = ActionPage(
+    seats.record_by_election,
+    lambda request, mandate: ByElectionForm(posted(request), by=request.membership, vacancy=mandate),
+    row=lambda request, number: get_object_or_404(mandates_visible_to(request.membership), pk=number),
+    guard=only_who_may(transitions.BY_ELECT),
+    title=lambda mandate: _("By-election for the seat of %(name)s") % {"name": mandate.deputy.distinct_name},
+    explanation=[_vacancy],
+    button=gettext_lazy("Record by-election"),
+    back=fixed_page("by_elections"),
+    message=gettext_lazy(
+        "By-election recorded. Add the deputy's details on their page, and go through the steps below."
+    ),
+)
 
 
 @require_POST

@@ -26,7 +26,7 @@ from evaluation.base.core.models import Job
 from evaluation.base.roster.models import Congress, Membership, User
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.points.ledger import sealing as points
-from tests.upgrade import unchanged, work
+from tests.upgrade import recorded_year, unchanged, work
 from tests.upgrade.pages import open_pages
 from tests.upgrade.rows import losses, read_tables
 from tests.walker.position import assert_restart_changes_nothing
@@ -48,9 +48,13 @@ def upgrade(folder):
         assert Job.objects.filter(state=Job.State.WAITING), "no stored job waits"
         if "unchanged" in known:
             unchanged.check_after_migrating(known["unchanged"])
+        if "year" in known:
+            recorded_year.check(known["year"])
         do_jobs()
         if "unchanged" in known:
             unchanged.check_after_jobs(known["unchanged"])
+        if "year" in known:
+            recorded_year.check(known["year"])
         look_around()
         getattr(work, folder)(known, Clock(traveller, Random(1)), SCRATCH)  # noqa: S311 - no secret
         do_jobs()

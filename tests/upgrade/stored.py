@@ -2,7 +2,8 @@
 
 write.py            fills data folders with that release's own code
 migrations.json     the digest of each migration that it shipped
-FOLDER.tar.xz       data/ as it left it, the same rows as postgresql.sql, and known.json: what write.py printed
+FOLDER.tar.xz       data/ as it left it, the same rows as postgresql.sql, and known.json: what write.py printed;
+                    stick/ is the second place of the automatic copies, if the office had one
 backup-DATABASE.age  what its `back_up` made of BACKED_UP, and in backup.txt the key
 offered.txt         the commands, flags, settings, addresses and placeholders that it offered to users: offered.py
 """
@@ -18,6 +19,7 @@ FOLDERS = {
     "0.4.0": ("running_year", "corrected_year", "vote_left_open"),
     "0.5.0": ("running_measures", "sealed_measures", "county_returns", "vote_left_open"),
     "0.6.0": ("county_ledgers", "published_year", "vote_left_open"),
+    "0.7.0": ("running_groups", "sealed_groups", "vote_left_open"),
 }
 BACKED_UP = "vote_left_open"
 PACKED = ".tar.xz"

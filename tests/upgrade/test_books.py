@@ -21,6 +21,7 @@ SEALED = {
     "0.4.0": "corrected_year",
     "0.5.0": "sealed_measures",
     "0.6.0": "published_year",
+    "0.7.0": "sealed_groups",
 }
 
 

@@ -23,7 +23,7 @@ def check_after_migrating(recorded):
     """Check what the office finds before any job has run."""
     _check_session(recorded["cookies"])
     _check_points(recorded)
-    _check_papers(recorded)
+    check_papers(recorded)
 
 
 def check_after_jobs(recorded):
@@ -45,7 +45,7 @@ def check_after_jobs(recorded):
         for year in recorded["points"]:
             count_year(congress, int(year))
     _check_points(recorded)
-    _check_papers(recorded)
+    check_papers(recorded)
 
 
 def check_recount(scores):
@@ -90,7 +90,7 @@ def _compare_years(subject, before, after):
     assert not differences, f"changed {subject}: {'; '.join(differences)}"
 
 
-def _check_papers(recorded):
+def check_papers(recorded):
     """Each stored file has its text, and the page of each kept copy hands that text out."""
     for number, lines in recorded["papers"].items():
         paper = Paper.objects.get(pk=number)

@@ -54,7 +54,7 @@ from evaluation.outcomes.points.ledger.posting import count_year
 from evaluation.outcomes.points.models import YearScore
 from tests.people import sign_in
 from tests.tabs import Tab
-from tests.upgrade import ways_back
+from tests.upgrade import automatic_copies, ways_back
 from tests.walker.walker import undone
 from voting.queries.results import book_bytes, totals_bytes
 from voting.verify import verify as verify_book
@@ -63,6 +63,7 @@ from workflows.overview.home import HomePage
 from workflows.processes import cycle_of
 from workflows.rehearsal import ballots
 from workflows.rehearsal.departments import FAILS
+from workflows.rehearsal.paper_meeting import hold_on_paper
 from workflows.rehearsal.play import play
 from workflows.rehearsal.world import Office, World
 from workflows.rehearsal.year import PLAYERS  # noqa: F401 - importing them registers who answers what
@@ -285,6 +286,30 @@ def published_year(known, clock, out):
     assert not (errors := verify_bundle(Path(plan.bundles.get().file.path))), errors
     assert plan.publications.get().results.count() == len(known["unchanged"]["public_results"])
     assert plan.final_versions.get().files.get().uploaded
+
+
+def running_groups(known, clock, out):
+    """The automatic copies open. The last group meets, and the office passes on the opinion that waits."""
+    if connection.vendor == "sqlite":  # a server keeps no such copies
+        automatic_copies.check(known["automatic_copies"], out / "stick")
+    world, opinion = _world("qinghe", clock, out), waiting().get()
+    settlement = Settlement(RaisedState.PASSED_ON, "problem", "村口的路灯又坏了")
+    settle(assessment=opinion.assessment, origin=opinion, settlement=settlement, by=world.organiser)
+    assert released().filter(pk=opinion.pk).exists()
+
+    hold_on_paper(world, world.plan.meetings.latest("starts_at"))
+    assert not world.plan.assessments.filter(result=None)
+    assert "cycle.meeting" not in _asked(world.plan), "the stored process still waits for the meeting"
+
+
+def sealed_groups(known, clock, out):
+    """The bundle verifies, and a measure that was open at the sealing is carried out and signed off."""
+    world = _world("qinghe", clock, out)
+    assert not (errors := verify_bundle(Path(world.plan.bundles.get().file.path))), errors
+    item = open_items(world.plan).filter(state="under_way").earliest("pk")
+    hand_in_item(item=item, text="措施已经落实。", by=world.as_deputy(item.assessment))
+    sign_off_item(item=item, by=world.as_reviewer(item.assessment))
+    assert open_items(world.plan).count() == len(known["year"]["open_measures"]) - 1
 
 
 def _check_correction(known):

@@ -85,7 +85,7 @@ AUTHENTICATION_BACKENDS = [
 MIDDLEWARE = [
     "voting.workers.middleware",
     "workflows.health.HealthMiddleware",  # before the name of the host is looked at
-    "config.web.door.Door",
+    "config.web.phone_access.PhoneAccess",
     "evaluation.cycle.meeting.live.NothingNew",  # a thousand times a second
     "django.middleware.security.SecurityMiddleware",
     "config.web.middleware.ContentSecurityPolicy",
@@ -173,7 +173,7 @@ PUBLIC_URL: str = env("PUBLIC_URL", default="http://127.0.0.1:8000").rstrip("/")
 # `manage.py serve` says on which address it listens; then a button can open the site to the phones of a hall
 LISTENS_ON: str = env("LISTENS_ON", default="")
 # set for its second web server alone, which answers those phones
-DOOR_ADDRESS: str = env("DOOR_ADDRESS", default="")
+PHONE_ACCESS_ADDRESS: str = env("DOOR_ADDRESS", default="")
 
 # Without EMAIL_URL no mail leaves, and people are listed for a call instead.
 MAIL_LEAVES = bool(env("EMAIL_URL", default=""))

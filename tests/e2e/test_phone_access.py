@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from evaluation.base.core.installation import door
+from evaluation.base.core.installation import phone_access
 from evaluation.cycle.meeting.models import Meeting
-from tests.door import DOOR, as_a_laptop
 from tests.factories import make_plan
+from tests.phone_access import LAPTOP, as_a_laptop
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -33,20 +33,22 @@ def test_the_page_of_the_cards_leads_to_the_opening_and_back(request, people, sc
     clerk.sees("用于卡片和日历：开放至").looks()
     assert clerk.page.url.endswith("/cards/make/")
     clerk.opens("/").sees("手机访问已开放").presses("关闭手机访问").sees("手机访问已关闭")
-    assert door.openings() == []
+    assert phone_access.openings() == []
 
 
-def test_a_helper_signs_in_through_the_door_of_a_meeting(desk, phone, people, monkeypatch):
+def test_a_helper_signs_in_through_the_phone_access_of_a_meeting(desk, phone, people, monkeypatch):
     starts_at = timezone.now() + timedelta(minutes=1)
     meeting = Meeting.objects.create(plan=make_plan(people.town), title="述职评议会", starts_at=starts_at)
     clerk = desk(people.insider).opens(f"/meetings/{meeting.code}/hall/")
-    clerk.presses("开放给会场手机").sees("尚无手机连通").sees(DOOR)
-    door.marker(door.REACHED).touch()
+    clerk.presses("开放给会场手机").sees("尚无手机连通").sees(LAPTOP)
+    phone_access.marker(phone_access.REACHED).touch()
     clerk.page.get_by_text("已有设备连通").wait_for()
     clerk.presses("其他设备的登录卡片").writes("姓名", "钱小满").presses("生成卡片").sees("钱小满")
     secret = clerk.page.locator(".cut-out code").inner_text()
 
-    monkeypatch.setattr(door, "came_through_door", lambda _request: True)  # a browser cannot choose its address
+    monkeypatch.setattr(
+        phone_access, "came_by_phone_access", lambda _request: True
+    )  # a browser cannot choose its address
     helper = phone().opens("/").sees("补发卡片")
     helper.opens(f"/enter/?next=/meetings/{meeting.code}/run/#{secret}").presses("登录").sees("签到")
     helper.opens(f"/meetings/{meeting.code}/desk/").sees("签到")

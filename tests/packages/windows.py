@@ -113,12 +113,12 @@ def vote_and_replace_programs(computer, office):
     assert "不是故障" in computer.log(), "the worker speaks UTF-8"
     computer.done("the worker that saw the ballots is replaced once nobody works")
 
-    former, door = computer.programs(), office.site.replace("127.0.0.1", SESSION["PHONE_HOST"])
+    former, for_phones = computer.programs(), office.site.replace("127.0.0.1", SESSION["PHONE_HOST"])
     tomorrow = str(datetime.now(UTC).date() + timedelta(days=1))
     office.posts("/settings/phones/", purpose="posters", address=SESSION["PHONE_HOST"], last_day=tomorrow)
-    wait_until(lambda: serves(door), "the door opens")
+    wait_until(lambda: serves(for_phones), "phone access opens")
     office.posts("/settings/phones/", opened="no")
-    wait_until(lambda: not serves(door) and computer.programs() == former, "the door closes")
+    wait_until(lambda: not serves(for_phones) and computer.programs() == former, "phone access closes")
     computer.done("phone access is switched on and off, and its programs end with it")
     return meeting
 

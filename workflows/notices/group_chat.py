@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 from django.conf import settings
 from django.utils.translation import override
 
-from evaluation.base.core.installation.door import public_url
+from evaluation.base.core.installation.phone_access import public_url
 from evaluation.base.core.jobs import NotSent
 from evaluation.base.core.wording import format_message
 from workflows.notices.robots import ADDRESSES, KEYWORD, SIGNED, NotConfirmed, Robot

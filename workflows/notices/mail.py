@@ -11,7 +11,7 @@ from django.utils.translation import gettext, override
 
 from documents.characters import one_line, printable
 from documents.decoding import decode
-from evaluation.base.core.installation.door import public_url
+from evaluation.base.core.installation.phone_access import public_url
 from evaluation.base.core.jobs import NotSent
 from evaluation.base.core.models import Notice
 from evaluation.base.core.references import texts_of

@@ -9,7 +9,7 @@ from django.core.mail import EmailMessage
 from django.utils.translation import gettext, gettext_noop
 
 from evaluation.base.core.audit import log_event
-from evaluation.base.core.installation.door import public_url
+from evaluation.base.core.installation.phone_access import public_url
 from evaluation.base.core.jobs import NotSent
 from evaluation.base.core.models import GroupChat
 from evaluation.base.roster.models import Membership

@@ -23,8 +23,8 @@ from django.core.management import BaseCommand, CommandError
 
 from config.options.environment import Environment, mistyped
 from config.places import ROOT
-from config.serving.door import DoorListener
 from config.serving.markers import RUNS_AT, STOP, clear_markers, running_address
+from config.serving.phone_access import PhoneListener
 from config.serving.port import USUAL, free_port, remember_port
 from config.serving.programs import PYTHON, Prepared, Web, beat, is_used, only_program, worker
 from config.serving.supervisor import CannotKeepAlive, Process, Supervisor, guarded
@@ -115,7 +115,7 @@ class Command(BaseCommand):
     def _serve(self, web: Web, prepared: Prepared, *, browser: bool) -> None:
         filling = demonstration.is_unfinished()
         supervisor = Supervisor(processes_of(web, filling=filling), environment_of(web), self._print)
-        door = DoorListener(web, environment_of(web), self._print, one_worker=_is_laptop())
+        phones = PhoneListener(web, environment_of(web), self._print, one_worker=_is_laptop())
         supervisor.start()
         try:
             if wait_until_it_answers(web, supervisor):
@@ -123,7 +123,7 @@ class Command(BaseCommand):
                 self._print(prepared.greeting)
                 if browser:
                     webbrowser.open(prepared.first_page)
-            while supervisor.watch(until=partial(_has_changed, web, door, filling=filling)):
+            while supervisor.watch(until=partial(_has_changed, web, phones, filling=filling)):
                 if _is_asked_to_stop():
                     break
                 if filling and not demonstration.is_unfinished():
@@ -131,7 +131,7 @@ class Command(BaseCommand):
                     supervisor.exchange(FILLER, processes_of(web)[1:])
                     continue
                 time.sleep(2)  # the page that asked for the restore loads its styles and scripts
-                door.stop()
+                phones.stop()
                 supervisor.stop()
                 finish_restore(web)
                 supervisor.replace(processes_of(web, filling=filling), environment_of(web))
@@ -139,7 +139,7 @@ class Command(BaseCommand):
             raise CommandError(CRASHING.format(name=error)) from None
         finally:
             clear_markers(settings.DATA_DIR)
-            door.stop()
+            phones.stop()
             supervisor.stop()
             if _is_laptop() and not (filling or restore_waits()):
                 self._make_last_copy(web)
@@ -188,10 +188,10 @@ def _run(web: Web, *arguments: str) -> None:
         raise CommandError(NOT_STARTED)
 
 
-def _has_changed(web: Web, door: DoorListener, *, filling: bool) -> bool:
-    """Let the door's listener follow, and return whether the site's own programs have to."""
+def _has_changed(web: Web, phones: PhoneListener, *, filling: bool) -> bool:
+    """Let the phones' listener follow, and return whether the site's own programs have to."""
     if web.host in THIS_COMPUTER and not settings.BEHIND_PROXY:
-        door.follow()
+        phones.follow()
     return _is_asked_to_stop() or restore_waits() or (filling and not demonstration.is_unfinished())
 
 

@@ -9,7 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_noop
 
 from evaluation.administration.account import devices, second_factor
-from evaluation.base.core.installation.door import came_through_door
+from evaluation.base.core.installation.phone_access import came_by_phone_access
 from evaluation.base.core.notices import announce
 from evaluation.base.roster.models import User
 from evaluation.base.roster.queries.people import memberships_of
@@ -45,7 +45,7 @@ def begun(sender: object, request: HttpRequest, user: User, **_facts: Any) -> No
 
 def is_fresh(request: HttpRequest, minutes: int = 0) -> bool:
     """Whether the password was entered recently or within `minutes`. True where none can be asked for."""
-    if came_through_door(request):
+    if came_by_phone_access(request):
         return True
     limit = max(minutes, settings.PASSWORD_AGAIN_MINUTES) * A_MINUTE
     if not limit or not request.user.is_authenticated or not request.user.has_usable_password():

@@ -7,7 +7,7 @@ from django.conf import settings
 from django.http import HttpRequest
 from django.utils.http import url_has_allowed_host_and_scheme
 
-from evaluation.base.core.installation import door
+from evaluation.base.core.installation import phone_access
 from evaluation.base.core.installation.addresses import THIS_COMPUTER, own_addresses
 from evaluation.base.roster.models import Congress, Membership, User
 
@@ -30,8 +30,8 @@ def printed_address(request: HttpRequest, path: str) -> str:
     if not opened_here_only(request):
         return address
     local = urlsplit(address)
-    if door.has_door() and (host := door.open_address()):
-        return door.origin_at(host, local.port or request.get_port()) + path
+    if phone_access.has_phone_access() and (host := phone_access.open_address()):
+        return phone_access.origin_at(host, local.port or request.get_port()) + path
     if settings.LISTENS_ON and settings.LISTENS_ON not in THIS_COMPUTER and (own := own_addresses()):
         return address.replace(str(local.hostname), own[0], 1)
     return address

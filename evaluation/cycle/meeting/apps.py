@@ -1,7 +1,7 @@
 from django.apps import AppConfig
 from django.db.models.signals import post_migrate
 
-from evaluation.base.core.installation.door import uses_https
+from evaluation.base.core.installation.phone_access import uses_https
 from evaluation.base.core.signals import event_logged
 from evaluation.base.roster.signals import seats_settled
 from voting.hooks import AWAITS_RUN_OFF, IS_RATED, STAFF_ACCESS, USES_HTTPS, VOCABULARY
@@ -12,7 +12,7 @@ class MeetingConfig(AppConfig):
     label = "meeting"
 
     def ready(self) -> None:
-        from evaluation.cycle.meeting.hall_door import close_with_meetings  # noqa: PLC0415
+        from evaluation.cycle.meeting.hall_access import close_with_meetings  # noqa: PLC0415
         from evaluation.cycle.meeting.receivers import earlier_stages, events  # noqa: PLC0415
         from evaluation.cycle.meeting.receivers.staff_access import (  # noqa: PLC0415
             awaits_run_off,

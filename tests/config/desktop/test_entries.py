@@ -88,9 +88,11 @@ def test_two_clicks_start_one_site_on_a_free_port_and_it_can_be_stopped(data, tm
     assert (data / "start.log").read_text(encoding="utf-8").count(" serve ") == 1
 
 
-@pytest.mark.parametrize("case", ["made", "expired", "removed", "damaged", "door", "CERTIFICATE", "BEHIND_PROXY"])
+@pytest.mark.parametrize(
+    "case", ["made", "expired", "removed", "damaged", "phone access", "CERTIFICATE", "BEHIND_PROXY"]
+)
 def test_the_menu_starts_a_site_for_the_network_with_the_certificate_of_the_hall(data, settings, monkeypatch, case):
-    monkeypatch.setenv("HOST", "" if case == "door" else "127.0.0.2")
+    monkeypatch.setenv("HOST", "" if case == "phone access" else "127.0.0.2")
     data.mkdir()
     settings.DATA_DIR = data
     with time_machine.travel("2020-01-01" if case == "expired" else "2026-12-26"):

@@ -32,11 +32,11 @@ from config.management.commands.prepare_site import (
 from config.serving.markers import running_address
 from config.serving.programs import Web
 from config.serving.supervisor import Process, Supervisor
-from evaluation.base.core.installation import door
+from evaluation.base.core.installation import phone_access
 from evaluation.base.core.installation.self_signing import make_hall_certificate
 from evaluation.base.roster.models import Congress
-from tests.door import DOOR, PHONE, open_door
 from tests.once import with_tables
+from tests.phone_access import LAPTOP, PHONE, open_phone_access
 from tests.throwaway import answers, children, free_port
 from tests.windows import clerk
 
@@ -180,54 +180,54 @@ def test_keeps_the_data_and_restarts_who_crashes(used_data: Path, sites: list[Si
     wait_until(lambda: not any(alive(pid) for pid in orphans))
 
 
-AT_THE_DOOR = pytest.mark.allow_hosts(["127.0.0.1", DOOR])  # where the test's own site listens
+ON_THE_NETWORK = pytest.mark.allow_hosts(["127.0.0.1", LAPTOP])  # where the test's own site listens
 
 
 def open_until_tomorrow(data: Path, settings: Settings) -> None:
     settings.DATA_DIR = data
-    open_door(days=1)
+    open_phone_access(days=1)
 
 
 def asks(port: int, path: str, *, source: str = PHONE, https: bool = False) -> tuple[int, str | None]:
-    """Return the status and the redirect that the door answers to a device with this address."""
+    """Return the status and the redirect that phone access answers to a device with this address."""
     options = {"context": ssl._create_unverified_context()} if https else {}  # noqa: S323 - nobody vouches for it
     connect = HTTPSConnection if https else HTTPConnection
-    with closing(connect(DOOR, port, timeout=WITHIN, source_address=(source, 0), **options)) as device:
+    with closing(connect(LAPTOP, port, timeout=WITHIN, source_address=(source, 0), **options)) as device:
         device.request("GET", path)
         answer = device.getresponse()
         return answer.status, answer.getheader("Location")
 
 
-@AT_THE_DOOR
-def test_the_door_opens_and_closes_while_the_site_goes_on(used_data, sites, settings):
+@ON_THE_NETWORK
+def test_phone_access_opens_and_closes_while_the_site_goes_on(used_data, sites, settings):
     (used_data / "open-to-phones").touch()  # as earlier releases left it
-    sites.append(site := Site(used_data, port := free_port(), PHONE_HOST=DOOR))
+    sites.append(site := Site(used_data, port := free_port(), PHONE_HOST=LAPTOP))
     wait_until(lambda: running_address(used_data))
     family = site.children()
     time.sleep(2)
-    assert not answers(port, DOOR)
+    assert not answers(port, LAPTOP)
 
     open_until_tomorrow(used_data, settings)
-    wait_until(lambda: answers(port, DOOR))
+    wait_until(lambda: answers(port, LAPTOP))
     assert not answers(port, "127.0.0.4"), "it listens on the one network alone"
     assert asks(port, "/set-up/", source="127.0.0.1")[0] != 302
     assert not (used_data / "phone-has-connected").exists()
     assert [asks(port, path) for path in ("/help/", "/sign-in/")] == [(200, None), (302, "/enter/")]
     assert (used_data / "phone-has-connected").exists()
 
-    make_hall_certificate([DOOR])
-    wait_until(lambda: not (used_data / "phone-has-connected").exists() and answers(port, DOOR))
+    make_hall_certificate([LAPTOP])
+    wait_until(lambda: not (used_data / "phone-has-connected").exists() and answers(port, LAPTOP))
     assert asks(port, "/help/", https=True) == (200, None)
     assert serves(port), "this computer stays on http"
 
-    door.keep_openings([replace(door.openings()[0], last_day=date(2020, 1, 1))])
+    phone_access.keep_openings([replace(phone_access.openings()[0], last_day=date(2020, 1, 1))])
     wait_until(lambda: site.children() == family)
-    assert not answers(port, DOOR)
+    assert not answers(port, LAPTOP)
 
 
-@AT_THE_DOOR
-def test_phones_vote_through_the_door_and_it_closes_with_the_meeting(used_data, sites, monkeypatch):
-    sites.append(site := Site(used_data, port := free_port(), PHONE_HOST=DOOR))
+@ON_THE_NETWORK
+def test_phones_vote_and_their_access_closes_with_the_meeting(used_data, sites, monkeypatch):
+    sites.append(site := Site(used_data, port := free_port(), PHONE_HOST=LAPTOP))
     site.wait_until_it_serves()
     office, cast, voters = clerk.Visitor(f"http://127.0.0.1:{port}"), clerk.cast, []
     clerk.set_up(office)
@@ -235,30 +235,30 @@ def test_phones_vote_through_the_door_and_it_closes_with_the_meeting(used_data, 
     def cast_by_phone(_voter, vote, slip):
         if not voters:
             office.sends("hall/open/")  # the run sheet offers it
-            wait_until(lambda: answers(port, DOOR))
-        voters.append(voter := clerk.Visitor(f"http://{DOOR}:{port}"))
+            wait_until(lambda: answers(port, LAPTOP))
+        voters.append(voter := clerk.Visitor(f"http://{LAPTOP}:{port}"))
         voter.session.get_adapter("http://").init_poolmanager(1, 1, source_address=(PHONE, 0))
         cast(voter, vote, slip)
 
     monkeypatch.setattr(clerk, "cast", cast_by_phone)
     _page, _read_out, book = clerk.hold_a_vote(office)
     assert (len(voters), bool(book)) == (clerk.VOTERS, True)
-    wait_until(lambda: not answers(port, DOOR))
+    wait_until(lambda: not answers(port, LAPTOP))
     assert not (used_data / "open-to-phones").exists()
 
 
 def test_a_port_that_is_taken_for_phones_leaves_the_site_on_this_computer(used_data, sites, settings):
     port, refusal = free_port(), used_data / "phones-refused"
     open_until_tomorrow(used_data, settings)
-    with socket.create_server((DOOR, port)):
-        sites.append(site := Site(used_data, port, PHONE_HOST=DOOR))
+    with socket.create_server((LAPTOP, port)):
+        sites.append(site := Site(used_data, port, PHONE_HOST=LAPTOP))
         wait_until(refusal.exists)
         assert serves(port)
-    wait_until(lambda: not refusal.exists() and answers(port, DOOR))
+    wait_until(lambda: not refusal.exists() and answers(port, LAPTOP))
     site.process.send_signal(signal.SIGINT)
     assert site.rest().count("Only this computer can open the site") == 1
     assert "Traceback" not in site.said
-    assert not answers(port, DOOR)
+    assert not answers(port, LAPTOP)
 
 
 @pytest.mark.django_db
@@ -340,10 +340,10 @@ def test_the_worker_takes_over_from_the_demonstration_and_the_site_stays():
         supervisor.stop()
 
 
-@AT_THE_DOOR
-def test_a_site_that_is_started_for_the_network_has_no_door(used_data, sites, settings):
+@ON_THE_NETWORK
+def test_a_site_that_is_started_for_the_network_has_no_phone_access(used_data, sites, settings):
     open_until_tomorrow(used_data, settings)
-    sites.append(site := Site(used_data, free_port(), HOST=DOOR))
+    sites.append(site := Site(used_data, free_port(), HOST=LAPTOP))
     wait_until(lambda: running_address(used_data))
     assert asks(site.port, "/sign-in/") == (302, "/set-up/")
     assert (len(site.children()), (used_data / "phones-refused").exists()) == (3, False)

@@ -8,13 +8,13 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField
-from evaluation.base.core.installation.door import Purpose, door_addresses, open_address
+from evaluation.base.core.installation.phone_access import Purpose, network_addresses, open_address
 
 LONGEST_OPENING = timedelta(days=366)
 
 
 class OpeningForm(forms.Form):
-    """A meeting opens the door on its own page."""
+    """A meeting opens phone access on its own page."""
 
     purpose = forms.ChoiceField(
         label=_("Open for"),
@@ -29,7 +29,7 @@ class OpeningForm(forms.Form):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         addresses: Any = self.fields["address"]
-        addresses.choices = [(address, address) for address in door_addresses()]
+        addresses.choices = [(address, address) for address in network_addresses()]
         addresses.initial = open_address()
 
     def clean_last_day(self) -> date:

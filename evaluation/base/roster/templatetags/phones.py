@@ -1,8 +1,9 @@
 """What pages say about phones reaching the site.
 
-`{% phones_notice %}` stands above QR codes, and leads to the page that opens the door for them.
+`{% phones_notice %}` stands above QR codes, and leads to the page that opens phone access for them.
 `{% same_network %}` stands beside a printed code, and says so if only phones on the office's network can open it.
-`{% door_state %}` says why and until when the door is open, and `{% door_options %}` offers certificate and firewall.
+`{% phone_access_state %}` says why and until when it is open.
+`{% phone_access_options %}` offers certificate and firewall.
 """
 
 from datetime import date, datetime
@@ -13,15 +14,19 @@ from django.conf import settings
 from django.utils import timezone
 
 from documents.addresses import is_local_address
-from evaluation.base.core.installation import door, firewall, hall_certificate
+from evaluation.base.core.installation import firewall, hall_certificate, phone_access
 from evaluation.base.roster.requests import MemberRequest, phones_reach, printed_address
 from evaluation.base.roster.transitions import OPEN_TO_PHONES, SET_HALL_CERTIFICATE
 
 register = template.Library()
 
 
-def may_open_door(request: MemberRequest) -> bool:
-    return door.has_door() and not door.came_through_door(request) and OPEN_TO_PHONES.role_may(request.membership)
+def may_open_phone_access(request: MemberRequest) -> bool:
+    return (
+        phone_access.has_phone_access()
+        and not phone_access.came_by_phone_access(request)
+        and OPEN_TO_PHONES.role_may(request.membership)
+    )
 
 
 def _for_forms(context: dict[str, Any]) -> dict[str, Any]:
@@ -37,8 +42,8 @@ def phones_notice(context: dict[str, Any], purpose: str, last_day: date | None =
         **_for_forms(context),
         **same_network(context),
         "lost": not phones_reach(request),
-        "may_open": may_open_door(request),
-        "purpose": door.Purpose(purpose).value,
+        "may_open": may_open_phone_access(request),
+        "purpose": phone_access.Purpose(purpose).value,
         "last_day": _proposed(last_day),
     }
 
@@ -53,25 +58,25 @@ def same_network(context: dict[str, Any]) -> dict[str, bool]:
     return {"is_local": is_local_address(printed_address(context["request"], "/"))}
 
 
-@register.inclusion_tag("roster/door_state.html", takes_context=True)
-def door_state(context: dict[str, Any], *, watches: bool = False) -> dict[str, Any]:
+@register.inclusion_tag("roster/phone_access_state.html", takes_context=True)
+def phone_access_state(context: dict[str, Any], *, watches: bool = False) -> dict[str, Any]:
     """`watches`: the page asks again until a phone has connected."""
-    if not (may_open_door(context["request"]) and door.openings()):
+    if not (may_open_phone_access(context["request"]) and phone_access.openings()):
         return {}
     return {
         **_for_forms(context),
-        "openings": door.open_now(),
-        "is_elsewhere": not door.open_now(),
-        "refused_port": door.refused_port(),
-        "was_reached": door.marker(door.REACHED).exists(),
+        "openings": phone_access.open_now(),
+        "is_elsewhere": not phone_access.open_now(),
+        "refused_port": phone_access.refused_port(),
+        "was_reached": phone_access.marker(phone_access.REACHED).exists(),
         "watches": watches,
     }
 
 
-@register.inclusion_tag("roster/door_options.html", takes_context=True)
-def door_options(context: dict[str, Any]) -> dict[str, Any]:
+@register.inclusion_tag("roster/phone_access_options.html", takes_context=True)
+def phone_access_options(context: dict[str, Any]) -> dict[str, Any]:
     request = context["request"]
-    if not may_open_door(request):
+    if not may_open_phone_access(request):
         return {}
     return {
         **_for_forms(context),

@@ -13,7 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
-from evaluation.base.core.installation.door import has_door
+from evaluation.base.core.installation.phone_access import has_phone_access
 from evaluation.base.core.pages.action_page import ActionPage, own_congress
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.undoing.reversals import fixed_page
@@ -42,7 +42,7 @@ def settings(request: MemberRequest) -> HttpResponse:
     facts = {"may_create_congress": transitions.CREATE_CONGRESS.role_may(by), "may_word": by.role == Role.ORGANISER}
     facts["may_back_up"] = backup_keeper_of(request) is not None
     facts["may_see_status"] = administrator_of(request) is not None
-    facts["has_door"] = has_door()
+    facts["has_phone_access"] = has_phone_access()
     return render(request, "roster/settings.html", facts)
 
 

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms.answering import posted
-from evaluation.base.core.installation import door, firewall
+from evaluation.base.core.installation import firewall, phone_access
 from evaluation.base.core.views import answer, only_who_may
 from evaluation.base.roster import transitions
 from evaluation.base.roster.actions import phones
@@ -32,20 +32,23 @@ def open_to_phones(request: MemberRequest) -> HttpResponse:
         messages.success(request, _("Phone access is off."))
         return _back(request)
 
-    def open_door(*, address: str, purpose: str, last_day: date, by: Membership) -> None:
-        if not door.has_door():
+    def open_phone_access(*, address: str, purpose: str, last_day: date, by: Membership) -> None:
+        if not phone_access.has_phone_access():
             raise Http404
-        opening = door.Opening.here(address, door.Purpose(purpose), last_day)
+        opening = phone_access.Opening.here(address, phone_access.Purpose(purpose), last_day)
         phones.open_to_phones(congress=by.congress, opening=opening, by=by)
 
     end_of_stage = END_OF_STAGE.answer(member.congress_id) or timezone.localdate() + WITHOUT_A_STAGE
     proposed = {"purpose": request.GET.get("purpose"), "last_day": request.GET.get("last_day") or end_of_stage}
     return answer(
         request,
-        open_door,
+        open_phone_access,
         OpeningForm(posted(request), initial=proposed),
         template="roster/open_to_phones.html",
-        facts={"has_door": door.has_door(), "has_network": bool(door.door_addresses())},
+        facts={
+            "has_phone_access": phone_access.has_phone_access(),
+            "has_network": bool(phone_access.network_addresses()),
+        },
         then=_back(request),
         edits=False,
     )
@@ -65,7 +68,7 @@ def set_hall_certificate(request: MemberRequest) -> HttpResponse:
 @only_who_may(transitions.OPEN_TO_PHONES)
 def allow_in_firewall(request: MemberRequest) -> HttpResponse:
     """Windows asks for consent on this computer's screen, and the answer waits for it."""
-    if not (door.has_door() and firewall.can_set_rule()):
+    if not (phone_access.has_phone_access() and firewall.can_set_rule()):
         raise Http404
     if firewall.set_rule(int(request.get_port())):
         messages.success(request, _("Windows was asked to let phones in. Try again with a phone."))

@@ -8,7 +8,7 @@ from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.seats.holding import end_of
 from evaluation.cycle.meeting.attendees.departures import meetings_to_come, misprint_of
-from evaluation.cycle.meeting.hall_door import is_shut
+from evaluation.cycle.meeting.hall_access import is_shut
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.further_votes import FurtherVotes
 from evaluation.cycle.meeting.presenters.shortfalls import Shortfalls, can_fall_short
@@ -66,7 +66,7 @@ def hall_errors(meeting: Meeting) -> list[str]:
 
 @register.inclusion_tag("meeting/parts/open_hall.html", takes_context=True)
 def shut_hall(context: template.Context, meeting: Meeting) -> dict[str, Any]:
-    """Offer to open the door, if the meeting has an address for phones and they cannot reach it."""
+    """Offer to open phone access, if the meeting has an address for phones and they cannot reach it."""
     request = context["request"]
     is_offered = meeting.hall_address and is_shut(meeting) and allowed(request.membership, SET_HALL_ADDRESS, meeting)
     return {"is_shut": is_offered, "meeting": meeting, "request": request, "csrf_token": context.get("csrf_token")}

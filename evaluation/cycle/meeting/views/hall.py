@@ -15,7 +15,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms.answering import posted
 from evaluation.base.core.drawings import qr
-from evaluation.base.core.installation import door
+from evaluation.base.core.installation import phone_access
 from evaluation.base.core.installation.addresses import own_addresses
 from evaluation.base.core.views import answer, only_who_may
 from evaluation.base.roster.actions.accounts import make_helper_card
@@ -28,7 +28,7 @@ from evaluation.base.roster.transitions import MAKE_LINK
 from evaluation.cycle.meeting.actions import prepare
 from evaluation.cycle.meeting.forms.helpers import HelperForm
 from evaluation.cycle.meeting.forms.meeting import HallForm
-from evaluation.cycle.meeting.hall_door import address_for, is_shut
+from evaluation.cycle.meeting.hall_access import address_for, is_shut
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.changes import changes_of
 from evaluation.cycle.meeting.queries import slips_printed
@@ -61,12 +61,14 @@ def set_hall_address(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def open_hall(request: MemberRequest, code: str) -> HttpResponse:
-    """Open the door for today, and give the meeting its address if it has none."""
+    """Open phone access for today, and give the meeting its address if it has none."""
     meeting, by = meeting_of(request, code, SET_HALL_ADDRESS), request.membership
-    if door.has_door() and (address := address_for(meeting)):
+    if phone_access.has_phone_access() and (address := address_for(meeting)):
         if not meeting.hall_address:
-            prepare.set_hall_address(meeting=meeting, address=door.origin_at(address, request.get_port()), by=by)
-        opening = door.Opening.here(address, door.Purpose.MEETING, timezone.localdate(), meeting.code)
+            prepare.set_hall_address(
+                meeting=meeting, address=phone_access.origin_at(address, request.get_port()), by=by
+            )
+        opening = phone_access.Opening.here(address, phone_access.Purpose.MEETING, timezone.localdate(), meeting.code)
         open_to_phones(congress=by.congress, opening=opening, by=by)
         return redirect(safe_path(request, request.POST.get("next") or reverse("set_hall_address", args=[code])))
     return redirect("set_hall_address", code)
@@ -101,8 +103,8 @@ def helper_card(request: MemberRequest, code: str) -> HttpResponse:
 
 def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     port = request.get_port()
-    if door.has_door():
-        known = [door.origin_at(address, port) for address in door.door_addresses()]
+    if phone_access.has_phone_access():
+        known = [phone_access.origin_at(address, port) for address in phone_access.network_addresses()]
     else:
         known = [f"{request.scheme}://{address}:{port}" for address in own_addresses()]
     check = f"{meeting.hall_address}/hall/{meeting.code}/" if meeting.hall_address else ""

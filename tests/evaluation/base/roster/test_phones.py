@@ -9,12 +9,12 @@ from django.test import RequestFactory
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.base.core.installation import door, firewall
+from evaluation.base.core.installation import firewall, phone_access
 from evaluation.base.roster import requests
 from evaluation.base.roster.requests import phones_reach, printed_address
-from tests.door import DOOR, a_phone, as_a_laptop, open_door, with_card
 from tests.factories import make_plan
 from tests.people import sign_in
+from tests.phone_access import LAPTOP, a_phone, as_a_laptop, open_phone_access, with_card
 
 
 def test_a_printed_address_is_that_of_the_network(monkeypatch: pytest.MonkeyPatch, settings: LazySettings) -> None:
@@ -56,20 +56,20 @@ def presses(people, settings, monkeypatch, tmp_path, django_capture_on_commit_ca
 def test_the_home_page_says_why_and_until_when_phones_are_let_in(people, presses, monkeypatch):
     clerk, day = sign_in(people.insider), timezone.localdate() + timedelta(days=9)
     assert "手机访问" not in clerk.get("/").text
-    presses("open_to_phones", purpose="stations", address=DOOR, last_day=day)
+    presses("open_to_phones", purpose="stations", address=LAPTOP, last_day=day)
     home = clerk.get("/").text
     assert f"用于联络站：开放至{day.year}年{day.month}月{day.day}日" in home
     assert "尚无手机连通" in home
     a_phone().get("/help/")
     assert "已有设备连通" in clerk.get("/").text
     assert "手机访问" not in with_card(people.colleague, people.insider).get("/").text
-    door.marker(door.REFUSED).write_text(f"{DOOR}:8000")
+    phone_access.marker(phone_access.REFUSED).write_text(f"{LAPTOP}:8000")
     assert "未能开放：8000端口" in clerk.get("/").text
 
-    monkeypatch.setattr(door, "_is_on", lambda *_network: False)
+    monkeypatch.setattr(phone_access, "_is_on", lambda *_network: False)
     assert "当前网络未开放手机访问" in clerk.get("/").text
     presses("open_to_phones", opened="no")
-    assert door.openings() == []
+    assert phone_access.openings() == []
 
 
 @pytest.mark.slow
@@ -77,8 +77,8 @@ def test_the_home_page_says_why_and_until_when_phones_are_let_in(people, presses
     "wrong", [{"last_day": "2020-01-01"}, {"last_day": "2099-01-01"}, {"address": "127.0.0.9"}, {"purpose": "meeting"}]
 )
 def test_an_opening_needs_an_own_address_and_a_day_within_a_year(presses, wrong):
-    sent = {"purpose": "cards", "address": DOOR, "last_day": timezone.localdate()} | wrong
-    assert (presses("open_to_phones", **sent).status_code, door.openings()) == (422, [])
+    sent = {"purpose": "cards", "address": LAPTOP, "last_day": timezone.localdate()} | wrong
+    assert (presses("open_to_phones", **sent).status_code, phone_access.openings()) == (422, [])
 
 
 @pytest.mark.slow
@@ -91,13 +91,13 @@ def test_the_end_of_the_stage_is_proposed(people, presses):
     assert form["last_day"].value() == today + timedelta(days=12)
 
 
-def test_printed_codes_follow_the_door_and_its_certificate(presses, settings):
+def test_printed_codes_follow_phone_access_and_its_certificate(presses, settings):
     settings.ALLOWED_HOSTS = ["*"]
     here = RequestFactory(headers={"host": "127.0.0.1:8200"}).get("/")
-    open_door()
+    open_phone_access()
     for active, scheme in (("yes", "https"), ("no", "http")):
         presses("set_hall_certificate", active=active)
-        assert printed_address(here, "/enter/") == f"{scheme}://{DOOR}:8200/enter/"
+        assert printed_address(here, "/enter/") == f"{scheme}://{LAPTOP}:8200/enter/"
 
 
 @pytest.mark.slow

@@ -16,13 +16,13 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.base.core.installation import addresses, door
+from evaluation.base.core.installation import addresses, phone_access
 from evaluation.base.core.installation.addresses import own_addresses
 from evaluation.cycle.meeting.actions.prepare import cancel_meeting
 from evaluation.cycle.meeting.models import Meeting
-from tests.door import DOOR, a_phone, as_a_laptop, open_door
 from tests.evaluation.cycle.meeting.hall import Hall
 from tests.people import People
+from tests.phone_access import LAPTOP, a_phone, as_a_laptop, open_phone_access
 from voting.presenters.slips import address_errors, slip_wording
 
 Make = Callable[..., Hall]
@@ -93,7 +93,7 @@ def test_a_phone_learns_that_it_has_reached_the_meeting(hall: Make) -> None:
 
 
 @pytest.mark.slow
-def test_the_door_opens_for_today_and_closes_with_its_meeting(
+def test_phone_access_opens_for_today_and_closes_with_its_meeting(
     hall, people, signed_in, settings, tmp_path, monkeypatch, django_capture_on_commit_callbacks
 ):
     meeting = hall().prepare().meeting
@@ -103,26 +103,30 @@ def test_the_door_opens_for_today_and_closes_with_its_meeting(
     assert button not in clerk.get(page).text, "a server is reached anyway"
 
     as_a_laptop(settings, monkeypatch, tmp_path)
-    open_door(door.Purpose.POSTERS, days=9, address="127.0.0.4")
+    open_phone_access(phone_access.Purpose.POSTERS, days=9, address="127.0.0.4")
     assert button in clerk.get(page).text
     with django_capture_on_commit_callbacks(execute=True):
         clerk.post(reverse("open_hall", args=[meeting.code]))
     meeting.refresh_from_db()
-    assert meeting.hall_address == f"http://{DOOR}:80"
-    assert door.open_now() == [door.Opening(DOOR, "", door.Purpose.MEETING, timezone.localdate(), meeting.code)]
+    assert meeting.hall_address == f"http://{LAPTOP}:80"
+    assert phone_access.open_now() == [
+        phone_access.Opening(LAPTOP, "", phone_access.Purpose.MEETING, timezone.localdate(), meeting.code)
+    ]
     assert button not in clerk.get(page).text + clerk.get(run_sheet).text
 
     with django_capture_on_commit_callbacks(execute=True):
         cancel_meeting(meeting=meeting, reason="改期", by=people.insider)
-    assert [opening.purpose for opening in door.openings()] == [door.Purpose.POSTERS]
+    assert [opening.purpose for opening in phone_access.openings()] == [phone_access.Purpose.POSTERS]
 
 
 @pytest.mark.slow
-def test_the_run_sheet_offers_to_open_a_door_that_has_closed(hall, people, signed_in, settings, tmp_path, monkeypatch):
+def test_the_run_sheet_offers_to_open_phone_access_that_has_closed(
+    hall, people, signed_in, settings, tmp_path, monkeypatch
+):
     meeting = hall().prepare().meeting
-    Meeting.objects.update(hall_address=f"http://{DOOR}:8000")
+    Meeting.objects.update(hall_address=f"http://{LAPTOP}:8000")
     as_a_laptop(settings, monkeypatch, tmp_path)
-    open_door(days=-1)
+    open_phone_access(days=-1)
     assert "开放给会场手机" in signed_in(people.insider).get(reverse("run_sheet", args=[meeting.code])).text
 
 
@@ -132,7 +136,7 @@ def test_a_helper_gets_a_card_for_the_desk_and_the_paper_ballots(
 ):
     meeting = hall().prepare().call().fresh()
     as_a_laptop(settings, monkeypatch, tmp_path)
-    open_door()
+    open_phone_access()
     clerk, page = signed_in(people.insider), reverse("helper_card", args=[meeting.code])
     lost, sheet = (clerk.post(page, {"name": "钱小满"}).context for _ in range(2))
     assert sheet["until"].date() == max(timezone.localdate(), timezone.localdate(meeting.starts_at))

@@ -1,4 +1,4 @@
-"""The door to the hall, for tests that ask the site without `serve`."""
+"""Phone access, for tests that ask the site without `serve`."""
 
 from datetime import timedelta
 
@@ -6,21 +6,21 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.base.core.installation import door
+from evaluation.base.core.installation import phone_access
 from evaluation.base.roster.actions.accounts import make_personal_link
 
-DOOR, PHONE = "127.0.0.2", "127.0.0.3"
+LAPTOP, PHONE = "127.0.0.2", "127.0.0.3"
 
 
 def as_a_laptop(settings, monkeypatch, folder):
-    """As `serve` starts the site, on a computer whose only network is at DOOR."""
-    settings.DATA_DIR, settings.LISTENS_ON, settings.DOOR_ADDRESS = folder, "127.0.0.1", DOOR
-    monkeypatch.setenv("PHONE_HOST", DOOR)
-    door._is_on.cache_clear()
+    """As `serve` starts the site, on a computer whose only network is at LAPTOP."""
+    settings.DATA_DIR, settings.LISTENS_ON, settings.PHONE_ACCESS_ADDRESS = folder, "127.0.0.1", LAPTOP
+    monkeypatch.setenv("PHONE_HOST", LAPTOP)
+    phone_access._is_on.cache_clear()
 
 
-def open_door(purpose=door.Purpose.POSTERS, days=0, address=DOOR):
-    door.add_opening(door.Opening.here(address, purpose, timezone.localdate() + timedelta(days=days)))
+def open_phone_access(purpose=phone_access.Purpose.POSTERS, days=0, address=LAPTOP):
+    phone_access.add_opening(phone_access.Opening.here(address, purpose, timezone.localdate() + timedelta(days=days)))
 
 
 def a_phone():

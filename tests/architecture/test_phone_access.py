@@ -1,4 +1,4 @@
-"""Every address is asked through the door, and only the allowed ones answer."""
+"""Every address is asked from a phone, and only the allowed ones answer."""
 
 import importlib
 
@@ -8,12 +8,12 @@ from django.db import transaction
 from django.test import Client
 from django.urls import get_resolver, resolve, reverse
 
-from config.web.door import AT_THE_COMPUTER, CARD_ROLES, WITHOUT_SIGN_IN
+from config.web.phone_access import AT_THE_COMPUTER, CARD_ROLES, WITHOUT_SIGN_IN
 from evaluation.base.roster.queries.people import NEVER_BY_LINK
 from evaluation.base.roster.states import Role
 from tests.architecture.test_permissions import STAGES, names_of, table_of
-from tests.door import a_phone, as_a_laptop, open_door, with_card
 from tests.people import PASSWORD, sign_in
+from tests.phone_access import a_phone, as_a_laptop, open_phone_access, with_card
 
 pytestmark = [pytest.mark.sweep, pytest.mark.once]
 REFUSAL = "请在本单位的电脑上办理"
@@ -24,7 +24,7 @@ KEPT_INSIDE = {"ask_directory", "oidc_authentication_callback", "restore_backup"
 @pytest.fixture(autouse=True)
 def _open(settings, monkeypatch, tmp_path):
     as_a_laptop(settings, monkeypatch, tmp_path)
-    open_door()
+    open_phone_access()
 
 
 def ask(browser, method, address, session="", **data):

@@ -1,4 +1,4 @@
-"""Decides what passes the door: the listed pages without sign-in, ballots, and the work of those who came by card."""
+"""Decides what phones may open: the listed pages without sign-in, ballots, and the work of card holders."""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -11,7 +11,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 
-from evaluation.base.core.installation import door
+from evaluation.base.core.installation import phone_access
 from evaluation.base.roster.middleware import BY_LINK
 from evaluation.base.roster.states import Role
 
@@ -35,7 +35,7 @@ WITHOUT_SIGN_IN: Final = frozenset(
         *("public_suggestion", "public_suggestions", "public_term", "receptions_feed", "suggestions_feed"),
     }
 )
-# What a role that has a card may otherwise do, but not from another device: its password, and the door itself.
+# What a role that has a card may otherwise do, but not from another device: its password, and phone access itself.
 AT_THE_COMPUTER: Final = frozenset(
     {
         *("change_password", "second_factor", "stop_second_factor"),
@@ -44,26 +44,26 @@ AT_THE_COMPUTER: Final = frozenset(
 )
 
 
-class Door:
+class PhoneAccess:
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
         self._was_reached = False
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        if not door.came_through_door(request):
+        if not phone_access.came_by_phone_access(request):
             return self.get_response(request)
-        if door.open_address() != settings.DOOR_ADDRESS:  # `serve` ends this listener in a moment
+        if phone_access.open_address() != settings.PHONE_ACCESS_ADDRESS:  # `serve` ends this listener in a moment
             return HttpResponse(CLOSED, content_type="text/plain; charset=utf-8", status=HTTPStatus.FORBIDDEN)
         if not self._was_reached:
             with suppress(OSError):  # the disk may be full
-                door.marker(door.REACHED).touch()
+                phone_access.marker(phone_access.REACHED).touch()
                 self._was_reached = True
         return self.get_response(request)
 
     def process_view(
         self, request: HttpRequest, view: Callable[..., HttpResponse], _args: tuple[Any, ...], _kwargs: dict[str, Any]
     ) -> HttpResponse | None:
-        if not door.came_through_door(request):
+        if not phone_access.came_by_phone_access(request):
             return None
         if request.user.is_authenticated and not _came_by_card(request):
             logout(request)

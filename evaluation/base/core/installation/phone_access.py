@@ -1,8 +1,8 @@
-"""Manages the “door”: a second listener of `serve`, through which phones on one network reach a laptop's site.
+"""Manages phone access: a second listener of `serve`, through which phones on one network reach a laptop's site.
 
-The file `open-to-phones` lists the purposes for which the office has opened the door. `open_now` works out from that
-list, the date and the current network whether the door is open. `config/serving/door.py` starts and stops the listener,
-and `config/web/door.py` decides which requests it accepts.
+The file `open-to-phones` lists the purposes for which the office has opened it. `open_now` works out from that
+list, the date and the current network whether it is open. `config/serving/phone_access.py` starts and stops the
+listener, and `config/web/phone_access.py` decides which requests it accepts.
 """
 
 import json
@@ -64,19 +64,19 @@ def marker(name: str) -> Path:
     return Path(settings.DATA_DIR) / name
 
 
-def has_door() -> bool:
-    """Return whether this installation has a door: it listens only on localhost and is not behind a proxy."""
+def has_phone_access() -> bool:
+    """Return whether this installation has phone access: it listens only on localhost and is not behind a proxy."""
     return settings.LISTENS_ON in THIS_COMPUTER and not settings.BEHIND_PROXY
 
 
-def came_through_door(request: HttpRequest) -> bool:
-    """Return whether the door's listener got the request from another device."""
-    door = settings.DOOR_ADDRESS
-    return bool(door) and request.META.get("REMOTE_ADDR") not in {door, *THIS_COMPUTER}
+def came_by_phone_access(request: HttpRequest) -> bool:
+    """Return whether the phones' listener got the request from another device."""
+    own = settings.PHONE_ACCESS_ADDRESS
+    return bool(own) and request.META.get("REMOTE_ADDR") not in {own, *THIS_COMPUTER}
 
 
-def door_addresses() -> list[str]:
-    """Return the addresses at which the door can be opened now."""
+def network_addresses() -> list[str]:
+    """Return the addresses at which phone access can be opened now."""
     named = os.environ.get("PHONE_HOST", "")
     return [named] if named and named not in ANYWHERE else own_addresses()
 
@@ -95,7 +95,7 @@ def _opening(address: str, router: str, purpose: str, last_day: str, meeting: st
 
 
 def open_now() -> list[Opening]:
-    """Return the openings that apply now. The door is closed if there are none.
+    """Return the openings that apply now. Phone access is closed if there are none.
 
     If the computer is on two networks, only the network of the newest opening counts.
     """
@@ -111,7 +111,7 @@ def _is_on(address: str, router: str, _moment: int) -> bool:
 
 
 def open_address() -> str:
-    """Return the address at which the door is open; empty if it is closed."""
+    """Return the address at which phone access is open; empty if it is closed."""
     return next((opening.address for opening in open_now()), "")
 
 
@@ -131,7 +131,7 @@ def keep_openings(kept: Iterable[Opening]) -> None:
 
 def uses_https() -> bool:
     """Return whether phones reach the site by https."""
-    return settings.TLS or (has_door() and hall_certificate.is_usable())
+    return settings.TLS or (has_phone_access() and hall_certificate.is_usable())
 
 
 def origin_at(address: str, port: int | str) -> str:
@@ -140,15 +140,15 @@ def origin_at(address: str, port: int | str) -> str:
 
 
 def public_url() -> str:
-    """Return the base URL for links in messages: PUBLIC_URL, or the open door's URL if PUBLIC_URL is localhost."""
+    """Return the base URL for links in messages: PUBLIC_URL, or that of phone access if PUBLIC_URL is localhost."""
     own = urlsplit(settings.PUBLIC_URL)
-    if has_door() and own.hostname in THIS_COMPUTER and own.port and (address := open_address()):
+    if has_phone_access() and own.hostname in THIS_COMPUTER and own.port and (address := open_address()):
         return origin_at(address, own.port)
     return settings.PUBLIC_URL
 
 
 def refused_port() -> str:
-    """Return the port on which `serve` cannot open the door; empty if it can."""
+    """Return the port on which `serve` cannot open phone access; empty if it can."""
     with suppress(OSError):
         return marker(REFUSED).read_text(encoding="utf-8").rpartition(":")[2]
     return ""

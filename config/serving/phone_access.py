@@ -1,4 +1,4 @@
-"""Keeps a second web server at the door's address for as long as the door is open. The site's own is not touched."""
+"""Keeps a second web server for phones for as long as phone access is open. The site's own is not touched."""
 
 import time
 from collections.abc import Callable
@@ -9,16 +9,16 @@ from typing import Final
 from config.serving.port import is_free
 from config.serving.programs import Web
 from config.serving.supervisor import Process, Supervisor
-from evaluation.base.core.installation import door, hall_certificate
+from evaluation.base.core.installation import hall_certificate, phone_access
 
-_PAUSE: Final = 1  # seconds between two looks at the door
+_PAUSE: Final = 1  # seconds between two looks at the openings
 NOT_FOR_PHONES: Final = (
     "{host}:{port} cannot be used. Only this computer can open the site.\n"
     "无法使用 {host}:{port}，未能向手机开放，目前只有本机可以访问。"
 )
 
 
-class DoorListener:
+class PhoneListener:
     """Whatever happens to it, the site on this computer goes on."""
 
     def __init__(
@@ -31,7 +31,7 @@ class DoorListener:
         self._looked_at = 0.0
 
     def follow(self) -> None:
-        """Start, end or replace the listener, as the door and the certificate are now."""
+        """Start, end or replace the listener, as the openings and the certificate are now."""
         if time.monotonic() < self._looked_at + _PAUSE:
             return
         self._looked_at = time.monotonic()
@@ -47,7 +47,7 @@ class DoorListener:
         if is_free(wanted.host, wanted.port):
             self._start(wanted)
             self._certificate = certificate
-        elif not door.refused_port():
+        elif not phone_access.refused_port():
             _note_refusal(f"{wanted.host}:{wanted.port}")
             self._supervisor.report(NOT_FOR_PHONES.format(host=wanted.host, port=wanted.port))
 
@@ -55,10 +55,10 @@ class DoorListener:
         self._supervisor.stop()
         self._supervisor.processes, self._web, self._certificate = [], None, b""
         with suppress(OSError):
-            door.marker(door.REACHED).unlink()
+            phone_access.marker(phone_access.REACHED).unlink()
 
     def _wanted(self) -> Web | None:
-        if not (address := door.open_address()):
+        if not (address := phone_access.open_address()):
             return None
         if self._site.certificate or not hall_certificate.is_usable():
             return replace(self._site, host=address)
@@ -70,7 +70,7 @@ class DoorListener:
 
     def _start(self, web: Web) -> None:
         _note_refusal("")
-        process = Process("door", web.command(one_worker=self._one_worker))
+        process = Process("phones", web.command(one_worker=self._one_worker))
         process.start(self._environment | {"DOOR_ADDRESS": web.host} | ({"TLS": "yes"} if web.certificate else {}))
         self._supervisor.processes, self._web = [process], web
 
@@ -84,6 +84,6 @@ def _content_of_certificate() -> bytes:
 def _note_refusal(address: str) -> None:
     with suppress(OSError):  # there was none, or the disk is full
         if address:
-            door.marker(door.REFUSED).write_text(address, encoding="utf-8")
+            phone_access.marker(phone_access.REFUSED).write_text(address, encoding="utf-8")
         else:
-            door.marker(door.REFUSED).unlink()
+            phone_access.marker(phone_access.REFUSED).unlink()

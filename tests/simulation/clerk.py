@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from django.utils import timezone
 
+from tests.golden.todo_log import open_todos
 from tests.simulation import answers, checks, mishaps
 from tests.simulation.installation import install
 from tests.simulation.missing_stages import words_on
@@ -52,6 +53,7 @@ class Desk:
         self.will_mistype, self.mistyped = story.slip.startswith("tally"), None
         self.unread = []  # (turn, remark) from the poster
         self.happened, self.last_page = set(), None
+        self.todos_seen = set()
 
     @property
     def year(self):
@@ -128,6 +130,7 @@ class Desk:
         for note in notes:
             note()
         run_due()
+        self.todos_seen |= open_todos()
         checks.nothing_private_on(self, person, following)
         return following
 

@@ -19,6 +19,7 @@ class Outcome:
     is_refused: bool = False
     error: Exception | None = None
     last_page: str = ""
+    todos_seen: frozenset[str] = frozenset()
 
     @property
     def fault(self):
@@ -53,7 +54,7 @@ def play(story):
             page = desk.last_page
             seen = f"The last page, {page.address}: {page.words[:1200]}" if page else ""
             return Outcome(story, tuple(desk.steps), error=error, last_page=seen)
-    return Outcome(story, tuple(desk.steps))
+    return Outcome(story, tuple(desk.steps), todos_seen=frozenset(desk.todos_seen))
 
 
 def shrink(failed, seconds, play=play):

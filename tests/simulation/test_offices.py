@@ -6,7 +6,9 @@ import sys
 from pathlib import Path
 
 import pytest
+from django.utils.text import slugify
 
+from tests.golden.todo_log import assert_as_recorded
 from tests.simulation import model
 from tests.simulation.page import FaultError
 from tests.simulation.playing import Outcome, play, shrink
@@ -31,6 +33,7 @@ FOUND = {  # stories of faults that drawn offices have met
     "reviewed_by=person,peers_review=yes,accounts=yes,ballot=score,deputies=6,voters=6,luck=98",
     "a feedback is taken back": "objections=five_days,start=late,slip=feedback_taken_back",
 }
+FIXED = {"a town on paper": TOWN, **FOUND}
 pytestmark = pytest.mark.once
 
 
@@ -48,11 +51,12 @@ def _passes(outcome):
 
 @pytest.mark.sweep
 @pytest.mark.usefixtures("_installation")
-@pytest.mark.parametrize("code", [TOWN, *FOUND.values()], ids=["a town on paper", *FOUND])
-def test_a_fixed_office_lives_through_two_years(code):
-    outcome = play(Story.read(code))
+@pytest.mark.parametrize("name", FIXED)
+def test_a_fixed_office_lives_through_two_years(name):
+    outcome = play(Story.read(FIXED[name]))
     _passes(outcome)
     assert not outcome.is_refused
+    assert_as_recorded(f"office-{slugify(name)}", sorted(outcome.todos_seen))
 
 
 @pytest.mark.slow

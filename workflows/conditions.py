@@ -24,10 +24,6 @@ from workflows.scope import Scope
 # -- Conditions on a plan's rules, for a step's `when=` and `listed=`.
 
 
-def names(stage: Stage) -> Callable[[Rules], bool]:
-    return lambda rules: stage in rules.stages
-
-
 def demands(stage: Stage) -> Callable[[Rules], bool]:
     return lambda rules: rules.demands(stage)
 

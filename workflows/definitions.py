@@ -44,10 +44,16 @@ def steps_in(definition: Any) -> tuple[Step, ...]:
     return tuple(node for node in nodes_in_order(definition) if isinstance(node, Step))
 
 
+@cache
+def outlasting_steps(definition: Any) -> tuple[Step, ...]:
+    """Return the flow's steps for which neither the process nor the sealing waits."""
+    return tuple(step for step in steps_in(definition) if not step.defined_stage.holds_sealing)
+
+
 def unrecorded(plan: Plan) -> list[Step]:
-    """Return the plan's steps that are done outside the product and whose date the office has not recorded yet."""
-    lacking = (step for step in steps_in(flow_of(plan)) if step.is_recorded and step.stage not in plan.on_paper)
-    return [step for step in lacking if step.is_in(Scope(plan))]
+    """Return the steps that are done outside the product, and hold up the sealing until their day is recorded."""
+    holding = (step for step in steps_in(flow_of(plan)) if step.is_recorded and step.defined_stage.holds_sealing)
+    return [step for step in holding if step.stage not in plan.on_paper and step.is_in(Scope(plan))]
 
 
 @CHECKS_BEFORE_SEALING.register
@@ -63,6 +69,8 @@ def _stages(definition: Any) -> dict[str, DefinedStage]:
     """Return the flow's stages by key, each at the place of its first step."""
     stages: dict[str, DefinedStage] = {}
     for node in _nodes_with_stage(definition):
+        if (due := node.defined_stage.due) and due.stage not in stages:
+            raise ImproperlyConfigured(f"The deadline of {node.stage} counts from {due.stage}, which is not before it.")
         if stages.setdefault(node.stage, node.defined_stage) is not node.defined_stage:
             raise ImproperlyConfigured(f"{definition.__name__} declares the stage {node.stage} twice.")
     return stages
@@ -88,4 +96,5 @@ def _defined(node: Step | Launch, earlier: list[Step | Launch], rules: Rules) ->
         is_strict=bool(step and not step.early and all(other.stage != node.stage for other in earlier)),
         is_listed=step.is_listed(rules) if step else True,
         is_optional=bool(step and step.offer),
+        holds_sealing=node.defined_stage.holds_sealing,
     )

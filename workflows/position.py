@@ -17,7 +17,7 @@ from evaluation.cycle.plan.models import Assessment, Plan, PlanStep, StepHold
 from evaluation.cycle.plan.states import IN_FORCE, PlanState
 from evaluation.cycle.plan.steps import EVERYBODY, has_other_steps, write_steps
 from evaluation.cycle.plan.todos import plan_reminders
-from workflows.definitions import flow_of, steps_in
+from workflows.definitions import flow_of, outlasting_steps, steps_in
 from workflows.deployment import deploy_newcomers
 from workflows.graph import nodes_before, runs_in_rounds
 from workflows.nodes import Step
@@ -42,7 +42,10 @@ def follow(
     if plan.state not in IN_FORCE:
         return _stop(plan, process)
     position = _Position(process, {EVERYBODY, *filter(None, groups)} if any(groups) else None)
-    if position.is_in_automatic_step or (plan.state == PlanState.FINISHED and process.finished):
+    has_ended = plan.state == PlanState.FINISHED and process.finished
+    if has_ended and _asks_after_its_end(plan):
+        position.write_todos()
+    if has_ended or position.is_in_automatic_step:
         return False
     prefetch_related_objects([plan], "steps")
     if check_newcomers and plan.state == PlanState.RUNNING and deploy_newcomers(plan):
@@ -56,6 +59,10 @@ def follow(
         position.write_todos()
         return False
     return True
+
+
+def _asks_after_its_end(plan: Plan) -> bool:
+    return plan.state in IN_FORCE and bool(outlasting_steps(flow_of(plan)))
 
 
 def _stop(plan: Plan, process: Process) -> bool:
@@ -105,6 +112,7 @@ class _Position:
         self.tasks = [task for task in tasks if isinstance(task.flow_task, Step)]
         # An automatic step, such as opening reports, runs actions that call `follow` again. This flag detects that.
         self.is_in_automatic_step = any(isinstance(task.flow_task, flow.Function) for task in tasks)
+        self._unfinished = {task.flow_task.name for task in tasks}
         self._scopes: dict[int, Scope] = {}
 
     def _is_touched(self, number: int) -> bool:
@@ -150,7 +158,7 @@ class _Position:
         return bool(over)
 
     def todos(self) -> Iterator[Todo]:
-        """Yield the to-dos of the waiting steps, and of the steps that may be done `beside` them."""
+        """Yield the to-dos of the waiting steps, of those that may be done `beside` them, and of outlasting ones."""
         names, year = {task.flow_task.name for task in self.tasks}, self._scope(EVERYBODY)
         for task in self.tasks:
             if self._is_touched(round_of(task)) and not task.flow_task.is_recorded:
@@ -159,6 +167,10 @@ class _Position:
             all_have_come = step.is_recorded and step.name in names and not names & nodes_before(step)
             if all_have_come or (names and names <= step.beside and self._is_open(step, EVERYBODY)):
                 yield from step.todos(year)
+        for step in outlasting_steps(self.process.flow_class):
+            has_its_turn = self._unfinished & nodes_before(step) <= step.beside
+            if has_its_turn and step.stage not in self.plan.on_paper and step.is_in(year):
+                yield from step.todos(year)
 
     def write_todos(self) -> None:
         stored = Todo.objects.filter(subject_type="plan.plan", subject_id=self.plan.pk).order_by()
@@ -166,9 +178,11 @@ class _Position:
 
 
 def _of_plans(plans: Iterable[Plan]) -> Iterator[Todo]:
-    for process in filter(None, (running_cycle(plan, lock=True) for plan in plans)):
-        prefetch_related_objects([process.seed], "schedule")
-        yield from _Position(process).todos()
+    for plan in plans:
+        process = cycle_of(plan, lock=True) if _asks_after_its_end(plan) else running_cycle(plan, lock=True)
+        if process:
+            prefetch_related_objects([process.seed], "schedule")
+            yield from _Position(process).todos()
 
 
 # Actions lock the plan before the process. Locking the plan here, after the process, could deadlock.

@@ -14,7 +14,8 @@ from evaluation.base.table_reader.headers import TAKEN_OVER, WORDS
 from evaluation.cycle.opinion.sheets import columns as sheet
 from evaluation.cycle.plan.parameters import PARAMETERS
 from evaluation.cycle.plan.schemes.shipped import Preset, presets
-from evaluation.cycle.plan.states import Source, Stage
+from evaluation.cycle.plan.stages import known_stages, stage_title
+from evaluation.cycle.plan.states import Source
 from evaluation.cycle.plan.wording import words_for
 from voting.models import Poll
 from voting.states import CHART
@@ -86,11 +87,13 @@ def _rule(scheme: Preset, key: str, language: int) -> str:
 def plan_days(language: int) -> str:
     schemes = list(presets().values())
     heads = [("stage", "环节")[language], *((scheme.name_en, scheme.name)[language] for scheme in schemes)]
-    stages = [stage for stage in Stage if any(stage in scheme.schedule for scheme in schemes)]
-    return table(heads, ([stage.label, *(_days(scheme, stage, language) for scheme in schemes)] for stage in stages))
+    stages = [stage for stage in known_stages() if any(stage in scheme.schedule for scheme in schemes)]
+    return table(
+        heads, ([stage_title(stage), *(_days(scheme, stage, language) for scheme in schemes)] for stage in stages)
+    )
 
 
-def _days(scheme: Preset, stage: Stage, language: int) -> str:
+def _days(scheme: Preset, stage: str, language: int) -> str:
     if (days := scheme.schedule.get(stage)) is None:
         return "–"
     first, last = (f"{day:%-d %b}" if language == 0 else f"{day.month}月{day.day}日" for day in days.in_year(A_YEAR))

@@ -15,7 +15,7 @@ from evaluation.cycle.plan.parties import upward_addressee
 from evaluation.cycle.plan.queries import schedule_of
 from evaluation.cycle.plan.recognition import clean
 from evaluation.cycle.plan.schemes.from_text import read, scheme_in
-from evaluation.cycle.plan.states import OPTIONAL
+from evaluation.cycle.plan.stages import SWITCHED_STAGES
 from evaluation.cycle.plan.validation import find_errors
 from evaluation.cycle.review.actions import start_review
 from tests.factories import make_assessment
@@ -104,7 +104,7 @@ def any_rules(chance):
         "scale": scale,
         "grading": rule if all(step["share"] for step in rule.get("steps", ())) else {},
         "warnings": chance.choice([[], [warning]]),
-        "stages": [stage.value for stage in OPTIONAL if chance.random() < 0.5],
+        "stages": [stage for stage in SWITCHED_STAGES if chance.random() < 0.5],
     }
 
 
@@ -183,7 +183,7 @@ def assert_reads_back(plan, values):
     if stated["report_to"] != "own_congress":  # that one depends on the deputies' level too
         assert upward_addressee(Plan(congress=plan.congress, parameters=scheme.parameters)) == upward_addressee(plan)
     assert list(scheme.content_items) == [item.text for item in plan.content_items.all()]
-    left_out = () if plan.is_review else {*OPTIONAL} - {*values["stages"]}
+    left_out = ({"rectification"} if plan.is_review else {*SWITCHED_STAGES}) - {*values["stages"]}
     days = {stage: span for stage, span in schedule_of(plan).items() if stage not in left_out}
     assert {stage: scheme.schedule[stage].in_year(plan.year) for stage in days} == days
 

@@ -13,6 +13,7 @@ from evaluation.base.roster.actions.mandates import add_deputy, end_mandate, res
 from evaluation.base.roster.models import Mandate, Term
 from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.rectification.actions.items import end_item, hand_in_item, plan_item, reopen_item, sign_off_item
 from evaluation.cycle.rectification.actions.lists import add_item, close_list, reopen_list
@@ -53,7 +54,7 @@ def signed_off(item, people):
 
 def stage_of(plan, people):
     stages = Year(Plan.objects.get(pk=plan.pk), people.insider).stages
-    return next(stage["state"] for stage in stages if stage["label"] == Stage.RECTIFICATION.label)
+    return next(stage["state"] for stage in stages if stage["label"] == stage_title(Stage.RECTIFICATION))
 
 
 def test_open_items_are_worked_on_after_the_year_and_closed_ones_stay_closed(town_plan, ours, other, people):

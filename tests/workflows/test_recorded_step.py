@@ -41,7 +41,7 @@ def plan(town_plan, monkeypatch):
 
 def state(people):
     stages = Year(Plan.objects.get(), people.insider).stages
-    return {stage["label"]: stage["state"] for stage in stages}.get(Stage.RATING_AGAIN.label)
+    return {stage["label"]: stage["state"] for stage in stages}.get("约谈")
 
 
 def test_it_is_asked_for_once_and_holds_the_seal_up_until_its_day_is_recorded(plan, people):
@@ -50,7 +50,7 @@ def test_it_is_asked_for_once_and_holds_the_seal_up_until_its_day_is_recorded(pl
     play.meeting_held(plan, people.second_group)
     assert (play.waiting(plan), state(people)) == (["withinterview.interview"], "now")
     assert [line for line in unfinished(plan).first if "领导约谈" in line]
-    plan = record_paper_stages(plan=plan, on_paper={Stage.RATING_AGAIN: timezone.localdate()}, by=people.insider)
+    plan = record_paper_stages(plan=plan, on_paper={"interview": timezone.localdate()}, by=people.insider)
     assert (play.waiting(plan), state(people), unfinished(plan).first) == (["withinterview.archive"], "done", [])
     record_paper_stages(plan=plan, on_paper={}, by=people.insider)
     assert (play.waiting(plan), state(people)) == (["withinterview.interview"], "now")
@@ -61,9 +61,9 @@ def test_a_year_that_was_sealed_without_it_does_not_show_it_as_done(plan, people
     assert state(people) is None
 
 
-def test_the_plans_paper_names_a_stage_for_which_it_has_no_words(town_plan, monkeypatch):
-    monkeypatch.delitem(scheme.STAGE_WORDS, Stage.RECTIFICATION)
-    assert "开展整改。" in [row.work for row in scheme.implementation_plan(town_plan).schedule]
+def test_the_plans_paper_names_a_stage_for_which_it_has_no_words(plan):
+    plan.schedule.create(stage="interview", starts_on=date(2026, 12, 1), due_on=date(2026, 12, 5))
+    assert "开展约谈。" in [row.work for row in scheme.implementation_plan(Plan.objects.get()).schedule]
 
 
 def test_a_stage_after_the_meeting_cannot_be_dated_before_it(town_plan, people):

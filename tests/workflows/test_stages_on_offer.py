@@ -8,7 +8,8 @@ from evaluation.cycle.plan.actions.choosing import choose_deputies
 from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.schemes.shipped import presets
-from evaluation.cycle.plan.states import ON_OFFER, Stage
+from evaluation.cycle.plan.stages import STAGES_ON_OFFER
+from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.report import actions
 from evaluation.cycle.report.errors import NotNow
@@ -66,7 +67,7 @@ def test_a_plan_that_was_stored_before_these_rules_demands_every_stage_and_offer
         key: entry for key, entry in presets()["county"].parameters.items() if key not in {"demanded", "offers_letters"}
     }
     rules = Rules.of(stored)
-    assert ([rules.demands(stage) for stage in ON_OFFER], rules.has(Stage.FEEDBACK)) == ([True] * 3, True)
+    assert ([rules.demands(stage) for stage in STAGES_ON_OFFER], rules.has(Stage.FEEDBACK)) == ([True] * 3, True)
 
 
 @pytest.mark.slow

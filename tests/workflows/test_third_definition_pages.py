@@ -16,7 +16,8 @@ from evaluation.cycle.plan.errors import NotItsTurn
 from evaluation.cycle.plan.hooks import DEFINITIONS
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.schemes import shipped as schemes
-from evaluation.cycle.plan.states import PlanState, Stage
+from evaluation.cycle.plan.stages import stage_title
+from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.errors import NotRectified
 from evaluation.cycle.report.actions import save_draft
@@ -54,7 +55,7 @@ def is_held(answer):
 def under_way(office):
     """By the line of the year, which names the definition's stages in its order."""
     stages = office.get(reverse("year"), follow=True).context["year"].stages
-    assert [stage["label"] for stage in stages] == [Stage(stage).label for stage in ORDER]
+    assert [stage["label"] for stage in stages] == [stage_title(stage) for stage in ORDER]
     return [name for name, stage in zip(ORDER, stages, strict=True) if stage["state"] in {"now", "late"}]
 
 

@@ -8,7 +8,7 @@ from documents.facts import KINDS
 from evaluation.cycle.rectification import todos as rectification
 from evaluation.cycle.report import todos as report
 from evaluation.cycle.result import todos as result
-from workflows.nodes import DeskPage
+from workflows.nodes import AFTER_SEALING, DeskPage
 
 
 def paper(kind: str, figure: str, key: str = "") -> DeskPage:
@@ -54,10 +54,14 @@ PROGRESS = DeskPage(
     _("Record progress of measures"),
     "progress_sheet",
     (rectification.CARRY_OUT,),
-    delay=2,
+    delay=AFTER_SEALING,
     opens=lambda year: year["in_force"] and year["planned"],
 )
 SIGNING_OFF = DeskPage(
-    rectification.SIGN_OFF.title, "progress_sheet", (rectification.SIGN_OFF,), delay=2, opens=lambda _year: False
+    rectification.SIGN_OFF.title,
+    "progress_sheet",
+    (rectification.SIGN_OFF,),
+    delay=AFTER_SEALING,
+    opens=lambda _year: False,
 )
 DISPUTES = DeskPage(rectification.RULE.title, "progress_sheet", (rectification.RULE,), opens=lambda _year: False)

@@ -6,25 +6,31 @@ A repeated rating is a single meeting under the same rules (see `review/ratings.
 from dataclasses import replace
 from functools import partial
 
+from django.db.models.expressions import BaseExpression
 from django.utils.translation import gettext_lazy as _
 from viewflow import this
 from viewflow.workflow import Activation, flow
 
 from evaluation.base.roster.queries.people import system_membership
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.plan.actions.ending import finish_plan
-from evaluation.cycle.plan.stages import DefinedStage, MenuLine
+from evaluation.cycle.plan.stages import DefinedStage, Inclusion, MenuLine, Wording
 from evaluation.cycle.plan.states import Process, Stage
 from evaluation.cycle.plan.todos import waived_on_paper
 from evaluation.cycle.rectification import todos as rectification
 from evaluation.cycle.report import todos as report
 from evaluation.cycle.result import todos as result
 from evaluation.cycle.review import todos as review
+from evaluation.cycle.review.models import RecordedStep
 from evaluation.cycle.review.ratings import ratings_of
 from evaluation.cycle.review.sealing import awaited_ratings
+from evaluation.cycle.review.states import Step as ReviewStep
 from workflows import conditions, deployment
 from workflows.definitions import defines
 from workflows.flows import stages
 from workflows.flows.common import LOCK
+from workflows.flows.days import PLAN, day_of_latest, latest_date
 from workflows.flows.who import the_organiser
 from workflows.nodes import Launch, Meet, Step
 from workflows.scope import Scope, scope_of
@@ -35,13 +41,40 @@ waived_on_paper(Stage.CIRCULATION, review.CIRCULATE)
 waived_on_paper(Stage.FEEDBACK, review.DELIVER)
 waived_on_paper(Stage.RATING_AGAIN, review.RATE_AGAIN)
 
+
+def _recorded_on(step: ReviewStep) -> BaseExpression:
+    return latest_date(RecordedStep.objects.filter(assessment__plan=PLAN, step=step), "day")
+
+
+def _rated_again_on() -> BaseExpression:
+    further = Meeting.objects.filter(plan__copied_from=PLAN, plan__process=Process.MEETING)
+    return day_of_latest(further.filter(state=MeetingState.CLOSED), "starts_at")
+
+
 INVESTIGATION = DefinedStage(
-    Stage.INVESTIGATION.value, Stage.INVESTIGATION.label, MenuLine(Stage.INVESTIGATION.label, "review")
+    Stage.INVESTIGATION.value,
+    _("Investigation"),
+    MenuLine(_("Investigation"), "review"),
+    Wording("调查研究", "组织调查，形成调查报告。"),
+    done_on=partial(_recorded_on, ReviewStep.INVESTIGATION),
 )
-OPINIONS = replace(stages.OPINIONS)
-CIRCULATION = DefinedStage(Stage.CIRCULATION.value, Stage.CIRCULATION.label, stages.MEETING.menu)
+OPINIONS = replace(stages.OPINIONS, done_on=partial(_recorded_on, ReviewStep.OPINIONS))
+CIRCULATION = DefinedStage(
+    Stage.CIRCULATION.value,
+    _("Reports sent to members"),
+    stages.MEETING.menu,
+    Wording("印发报告", "将{w.report}发给参会人员。"),
+    done_on=partial(_recorded_on, ReviewStep.CIRCULATION),
+)
+FEEDBACK = replace(stages.FEEDBACK, done_on=partial(_recorded_on, ReviewStep.LETTER))
+RECTIFICATION = replace(stages.RECTIFICATION, inclusion=Inclusion.SWITCHED)  # a bare vote (票决) has none
 RATING_AGAIN = DefinedStage(
-    Stage.RATING_AGAIN.value, Stage.RATING_AGAIN.label, MenuLine(Stage.RATING_AGAIN.label, "review")
+    Stage.RATING_AGAIN.value,
+    _("Second rating"),
+    MenuLine(_("Second rating"), "review"),
+    Wording("再次{w.vote}", "对{w.vote}未通过的，听取整改情况报告，再次进行{w.vote}。"),
+    not_before=Stage.RECTIFICATION,
+    done_on=_rated_again_on,
 )
 
 _early = partial(Step, early=True)
@@ -110,14 +143,13 @@ class ReviewFlow(flow.Flow):
     # -- Article 17: the review's opinions (评议意见) go out as an official letter. Rectification and its report follow.
     letter = _early(
         review.DELIVER.title,
-        stage=stages.FEEDBACK,
+        stage=FEEDBACK,
         asks=[result.GIVE_RESULT, result.READ_REMARKS, result.ANSWER, review.DELIVER],
     ).Next(this.rectification)
 
     rectification = _early(
         _("Rectification: plan, carry out, sign off, close lists"),
-        stage=stages.RECTIFICATION,
-        when=conditions.names(Stage.RECTIFICATION),  # a bare vote (票决) has no rectification
+        stage=RECTIFICATION,
         asks=rectification.KINDS,
         over=lambda scope: not rectification.holds_up(scope.deputies()),
     ).Next(this.again)

@@ -17,6 +17,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import who_collects, who_receives_plans
 from evaluation.cycle.plan.parties import GROUP_LEADER
+from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.states import Stage, SubjectKind
 from evaluation.cycle.plan.todos import period_of
 from workflows.kinds import kinds
@@ -72,7 +73,7 @@ class ChatTexts:
         plan, (_kind, stage) = self._plans.get(period), kinds().get(kind, (None, None))
         with in_chinese(), speaking_of(plan.subjects if plan else SubjectKind.DEPUTY):
             if stage in _AFTER_THE_VOTE and kind not in _ASKED_OF_ALL:
-                return f"办理“{Stage(stage).label}”环节的待办事项"
+                return f"办理“{stage_title(stage)}”环节的待办事项"
             title = title_of(kind)
         if plan and kind in REPORTS:
             return f"{title}，交{who_collects(plan)}"

@@ -22,8 +22,8 @@ from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import NOT_OVER, MeetingState, VotingBy
 from evaluation.cycle.meeting.transitions import CHANGE
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.on_paper import ENTERED_ELSEWHERE
 from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.stages import known_stages
 from evaluation.cycle.plan.states import SEALED, PlanState, Stage
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.todos import APPROVE
@@ -225,7 +225,7 @@ def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
     """Return a row for each stage, linking only what can be opened now. No query is made per deputy."""
     figures, nodes, rows = _figures(year, desk), nodes_in_order(flow_of(year.plan)), []
 
-    def links(stage: Stage, of: str) -> list[Link]:
+    def links(stage: str, of: str) -> list[Link]:
         pages = (page for node in nodes if getattr(node, "stage", "") == stage for page in getattr(node, of))
         return [(str(page.title), page.url(year.plan)) for page in dict.fromkeys(pages) if page.opens(figures)]
 
@@ -237,7 +237,11 @@ def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
         meetings = [(meeting.title, meeting_url(meeting)) for meeting in desk.meetings if stage == Stage.MEETING]
         pages, papers = links(stage, "desk") + meetings, links(stage, "papers")
         pages += publication if stage == told_in else []
-        rows.append(StageRow(pages=pages, papers=papers, is_one_step=stage in ENTERED_ELSEWHERE, **line))
+        rows.append(
+            StageRow(
+                pages=pages, papers=papers, is_one_step=known_stages(year.plan.process)[stage].has_own_record, **line
+            )
+        )
     linked: set[Link] = set()
     # A page that several stages share is listed only under the first unfinished one.
     for row in sorted(rows, key=lambda row: row.state == "done"):

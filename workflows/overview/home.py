@@ -24,6 +24,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.transitions import records_held_meetings
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import has_joined
+from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.states import NO_YEAR, PlanState, Stage
 from evaluation.cycle.plan.subjects import subject_name
 from evaluation.cycle.plan.todos import period_of
@@ -243,7 +244,9 @@ class HomePage:
             return None
         running = (year for year in self.years if year.plan.state == PlanState.RUNNING)
         states = ((year.plan, stage["label"], stage["state"]) for year in running for stage in year.stages)
-        return next((plan for plan, label, state in states if label == Stage.MEETING.label and state != "done"), None)
+        return next(
+            (plan for plan, label, state in states if label == stage_title(Stage.MEETING) and state != "done"), None
+        )
 
     @property
     def upcoming(self) -> dict[str, object] | None:

@@ -20,6 +20,7 @@ from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import plans_seen_by
+from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR, Participation, PlanState, Process, SubjectKind
 from evaluation.cycle.plan.todos import subject_is_late
 from evaluation.cycle.rectification.models import Item
@@ -60,7 +61,7 @@ class Subordinate:
 
     @property
     def stage(self) -> str:
-        return str(kinds()[self.due_first][1].label) if self.due_first else ""
+        return stage_title(kinds()[self.due_first][1]) if self.due_first else ""
 
 
 def progress_of_subordinates(

@@ -19,12 +19,14 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import AgendaItem
 from evaluation.cycle.meeting.queries import rated_in
+from evaluation.cycle.opinion.outstanding import with_open_poster
 from evaluation.cycle.opinion.queries import current_closings, number_heard, released
 from evaluation.cycle.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
-from evaluation.cycle.plan.on_paper import ENTERED_ELSEWHERE, has_reports_on_paper, stages_on_paper
+from evaluation.cycle.plan.on_paper import has_reports_on_paper, stages_on_paper
 from evaluation.cycle.plan.queries import counted_in, own_part, rules_of, schedule_of
+from evaluation.cycle.plan.stages import known_stages
 from evaluation.cycle.plan.states import SEALED, Participation, PlanState, Stage
-from evaluation.cycle.plan.steps import is_demanded, listed_stages, steps_of
+from evaluation.cycle.plan.steps import done_on, is_demanded, listed_stages, steps_of
 from evaluation.cycle.plan.todos import period_of, subject_is_late
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import ESCALATED
@@ -36,7 +38,6 @@ from evaluation.cycle.result.work_deadline import rectification_ends
 from workflows.definitions import flow_of, steps_in, unrecorded
 from workflows.graph import nodes_before
 from workflows.kinds import PRIVATE, kinds
-from workflows.overview.stage_days import done_on, still_collects
 from workflows.position import WAITING
 from workflows.processes import tasks_of
 
@@ -79,11 +80,12 @@ def _steps_asking(*stages_of_kinds: tuple[str, str]) -> QuerySet[PlanStep]:
     of_stage = owed().filter(period=period).exclude(kind__in=PRIVATE).alias(its_stage=stage_of_todo)
     tasks = tasks_of(OuterRef(OuterRef("plan"))).filter(flow_task__endswith=Concat(Value("."), OuterRef("name")))
     open_items = number_of(Item.objects.exclude(state__in=DONE), "assessment__plan", "plan")
+    listed = Assessment.objects.filter(plan=OuterRef("plan"), participation=Participation.ACTIVE)
     return dated.annotate(
         waits=Exists(tasks.filter(status__in=WAITING)),
         was_reached=Exists(tasks),
         done_on=done_on(),
-        still_collects=still_collects(),
+        still_collects=Case(When(stage=Stage.OPINIONS, then=Exists(with_open_poster(listed))), default=False),
         first_due=Subquery(of_stage.filter(its_stage=OuterRef("stage")).order_by("due_on").values("due_on")[:1]),
         open_items=Case(When(stage=Stage.RECTIFICATION, then=open_items), default=0),
         has_carried=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"), state=ItemState.CARRIED_OVER)),
@@ -106,7 +108,7 @@ class Year:
         self._dated = dated
         self.plan, self.reader, self._known = plan, reader, asked
         self.today = timezone.localdate()
-        self.rules = rules_of(plan)
+        self.rules, self._defined = rules_of(plan), known_stages(plan.process)
         self.inside = plan.congress_id == reader.congress_id
 
     @cached_property
@@ -125,7 +127,7 @@ class Year:
         return steps_of(self.plan)
 
     @cached_property
-    def listed(self) -> list[Stage]:
+    def listed(self) -> list[str]:
         """Return the stages to show. A sealed year omits steps that were added to the flow after it was sealed."""
         later = {step.stage for step in unrecorded(self.plan)} if self.plan.state in SEALED else ()
         return [stage for stage in listed_stages(self.plan) if stage not in later]
@@ -168,7 +170,7 @@ class Year:
         states = {stage: self._state(stage) for stage in self.listed}
         return [
             {
-                "label": stage.label,
+                "label": self._defined[stage].title,
                 "state": state,
                 "when": self._done_on(stage) if state == "done" else self._last(stage),
                 "is_on_offer": state != "done" and not is_demanded(self.plan, stage),
@@ -180,9 +182,8 @@ class Year:
     @cached_property
     def has_only_offers_left(self) -> bool:
         """Return whether all required stages are done, so that the plan is open only for an optional one."""
-        if self.plan.state not in (PlanState.RUNNING, PlanState.SEALED) or set(self.rules.demanded) >= set(
-            ENTERED_ELSEWHERE
-        ):
+        closing = {stage.key for stage in self._defined.values() if stage.has_own_record}
+        if self.plan.state not in (PlanState.RUNNING, PlanState.SEALED) or set(self.rules.demanded) >= closing:
             return False
         return all(stage["state"] == "done" or stage["is_on_offer"] for stage in self.stages)
 
@@ -202,7 +203,7 @@ class Year:
     def _has_items(self) -> bool:
         return any(step.has_items for step in self._dated_steps)
 
-    def _done_on(self, stage: Stage) -> date | None:
+    def _done_on(self, stage: str) -> date | None:
         """Return the day on which the stage was really done, or None if none is recorded.
 
         It is never the planned day.
@@ -214,7 +215,7 @@ class Year:
     def _asked(self) -> set[str]:
         return stages_asked([self.plan])[self.plan.pk] if self._known is None else self._known
 
-    def is_passed(self, stage: Stage) -> bool:
+    def is_passed(self, stage: str) -> bool:
         """Return whether the process has passed the stage's steps in every round."""
         waiting = {step.name for step in self._dated_steps if step.waits}
         node = flow_of(self.plan).instance.node
@@ -224,7 +225,7 @@ class Year:
             if step.stage == stage
         )
 
-    def _state(self, stage: Stage) -> str:
+    def _state(self, stage: str) -> str:
         """Return the stage's state: "next", "now", "late" or "done".
 
         A stage with open to-dos is under way, even out of turn. Otherwise the position of the process decides.
@@ -235,8 +236,10 @@ class Year:
             return self._past_its_day(stage) if is_past else "now"
         if any(step.still_collects for step in steps) and (self.is_passed(stage) or stage in self.plan.on_paper):
             return "now"
-        is_done_early = stage in self.plan.on_paper or (stage in ENTERED_ELSEWHERE and self._done_on(stage))
-        if is_done_early or self.plan.state == PlanState.FINISHED or self.is_passed(stage):
+        defined = self._defined[stage]
+        is_done_early = stage in self.plan.on_paper or (defined.has_own_record and self._done_on(stage))
+        is_behind = self.plan.state == PlanState.FINISHED or self.is_passed(stage)
+        if is_done_early or (is_behind and defined.holds_sealing):
             return "done"
         if self.plan.state == PlanState.RUNNING and self._done_on(stage):  # done for some deputies only
             return "now"
@@ -246,7 +249,7 @@ class Year:
         days = self.schedule.get(stage) or (self.schedule.get(Stage.DRAFTING) if stage == Stage.REVIEW else None)
         return "now" if self._asked and days and days[0] <= self.today <= days[1] else "next"
 
-    def _past_its_day(self, stage: Stage) -> str:
+    def _past_its_day(self, stage: str) -> str:
         """Return the state of a stage that has open to-dos after its last day.
 
         It is "late" only if a to-do is overdue, because extensions, measures and replies have their own deadlines.
@@ -258,17 +261,17 @@ class Year:
         step = self._dated_steps[0]  # every step carries the same annotation for the plan
         return "now" if step.has_undated_measure or self.plan.is_review else "done"
 
-    def _last(self, stage: Stage) -> date | None:
+    def _last(self, stage: str) -> date | None:
         planned = self.schedule[stage][1] if stage in self.schedule else None
         return stages_on_paper(self.plan).get(stage) or self._counted_ends.get(stage) or planned
 
     @cached_property
-    def _counted_ends(self) -> dict[Stage, date | None]:
+    def _counted_ends(self) -> dict[str, date | None]:
         """Return the deadlines of running stages that count from an event instead of following the schedule.
 
         For feedback this is the next one due. For rectification it is that of the deputy who was told last.
         """
-        ends: dict[Stage, date | None] = {}
+        ends = {step.stage: step.first_due for step in self._dated_steps if self._defined[step.stage].due}
         if self.rules.feedback_days and Stage.FEEDBACK in self._asked:
             owed = Todo.objects.filter(period=period_of(self.plan), kind__in=[GIVE_RESULT.name, HAND_OVER.name])
             ends[Stage.FEEDBACK] = owed.aggregate(day=Min("due_on"))["day"]

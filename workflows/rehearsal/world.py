@@ -31,7 +31,8 @@ from evaluation.cycle.plan.papers.scheme import approving_body
 from evaluation.cycle.plan.queries import rules_of, schedule_of, taking_part
 from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.plan.selection.proposal import eligible, proposed_mandates
-from evaluation.cycle.plan.states import ON_OFFER, Stage
+from evaluation.cycle.plan.stages import STAGES_ON_OFFER
+from evaluation.cycle.plan.states import Stage
 from workflows.rehearsal import names, texts
 from workflows.rehearsal.clock import Clock
 from workflows.rehearsal.mishaps import Mishap, Mishaps, mandate_of
@@ -169,7 +170,7 @@ def draw_up(world: World, year: int, *, most: int | None = None) -> None:
     if world.office.shift or world.office.days:
         moved = {stage: (a + world.office.shift, b + world.office.shift) for stage, (a, b) in schedule_of(plan).items()}
         plan = edit_plan(plan=plan, lock_version=plan.lock_version, schedule={**moved, **world.office.days}, by=by)
-    played = {"objections": True, "sign_off": True, "demanded": [stage.value for stage in ON_OFFER]}
+    played = {"objections": True, "sign_off": True, "demanded": list(STAGES_ON_OFFER)}
     rules = {**played, **world.office.rules}
     own = {key: {"value": value, "basis": "本单位规定"} for key, value in rules.items()}
     plan = edit_plan(plan=plan, lock_version=plan.lock_version, parameters=own, by=by)
@@ -200,10 +201,10 @@ def _done_on_paper(world: World, plan: Plan) -> dict[str, date]:
     """The stages before the meeting whose time is up, each on its last day."""
     days, today = schedule_of(plan), world.clock.today
     stages = possible_on_paper(rules_of(plan))
-    last_days = {stage.value: days[stage][1] for stage in stages[: stages.index(Stage.MEETING)] if stage in days}
+    last_days = {stage: days[stage][1] for stage in stages[: stages.index(Stage.MEETING)] if stage in days}
     if Mishap.PAPER_REPORT in world.mishaps:
         return {stage: day for stage, day in last_days.items() if day < today}
-    return {stage.value: min(last_days.get(stage, today), today) for stage in stages[: stages.index(Stage.MEETING)]}
+    return {stage: min(last_days.get(stage, today), today) for stage in stages[: stages.index(Stage.MEETING)]}
 
 
 def _with_rectification(world: World, plan: Plan) -> Plan:

@@ -13,7 +13,8 @@ from evaluation.cycle.archive.models import Bundle, Supplement
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import plans
-from evaluation.cycle.plan.states import Delivery, Participation, PlanState
+from evaluation.cycle.plan.stages import flow_has
+from evaluation.cycle.plan.states import Delivery, Participation, PlanState, Stage
 from evaluation.cycle.result.queries import own_untold
 
 READERS = (Role.ORGANISER, Role.PRESIDIUM)
@@ -95,7 +96,11 @@ def is_sealed(plan: Plan) -> bool:
 
 def open_further_ratings(plan: Plan) -> list[Plan]:
     """The single meetings of a review that are not sealed yet."""
-    return list(plan.copies.single_meetings().filter(state=PlanState.RUNNING)) if plan.is_review else []
+    return (
+        list(plan.copies.single_meetings().filter(state=PlanState.RUNNING))
+        if flow_has(plan, Stage.RATING_AGAIN)
+        else []
+    )
 
 
 def supplements_of(plan: Plan) -> QuerySet[Supplement]:

@@ -143,7 +143,7 @@ class Parameter:
     help: Promise | str = ""
     default: Any = None
     nothing: Promise | str = ""  # what 0 or an empty text means, if not “not stated”
-    choices: Mapping[str, Promise] = field(default_factory=dict)
+    choices: Mapping[str, Promise | str] = field(default_factory=dict)
     frozen: bool = False  # by publishing: who votes, about what, on which scale and by which rule
     edited: bool = True  # False for rules that define the scheme
     off_at_first: bool = False  # a switch that is off in a new plan, and on in those that are older than it

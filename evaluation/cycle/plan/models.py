@@ -101,7 +101,7 @@ class PlanStep(models.Model):
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="steps", db_index=False)
     name = models.CharField(max_length=40)  # the name of its node in the process definition
     order = models.PositiveSmallIntegerField()
-    stage = models.CharField(max_length=14)  # a `Stage`
+    stage = models.CharField(max_length=40)  # the key of a `DefinedStage`
     waits_for = models.JSONField(default=dict)  # stage → the names of its steps that come before this one
     asks = models.JSONField(default=list)  # the kinds of to-do about single subjects that belong to this step
     # True: its stage's actions are refused until its turn. False: only its to-dos wait.
@@ -109,6 +109,7 @@ class PlanStep(models.Model):
     is_listed = models.BooleanField()  # its stage has dates, a place on the year's timeline and a menu entry
     is_optional = models.BooleanField()  # the office starts it with a button
     is_taken = models.BooleanField()  # false for an optional step until that button is pressed
+    holds_sealing = models.BooleanField(default=True, db_default=True)  # false: it can be recorded after sealing
 
     class Meta:
         ordering = ["order"]
@@ -153,7 +154,7 @@ class ScheduleEntry(models.Model):
     """The first day and the due date of a stage. Both days belong to the stage."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="schedule")
-    stage = models.CharField(max_length=14, choices=Stage)
+    stage = models.CharField(max_length=40)  # the key of a `DefinedStage`
     starts_on = models.DateField()
     due_on = models.DateField()
 
@@ -165,7 +166,7 @@ class ScheduleEntry(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.get_stage_display()} {self.starts_on} – {self.due_on}"
+        return f"{self.stage} {self.starts_on} – {self.due_on}"
 
 
 class SchemeText(models.Model):

@@ -23,7 +23,8 @@ from evaluation.cycle.plan.kinds import (
     VoterGroup,
     rule,
 )
-from evaluation.cycle.plan.states import ON_OFFER, OPTIONAL, Source, Stage
+from evaluation.cycle.plan.stages import STAGES_ON_OFFER, SWITCHED_STAGES
+from evaluation.cycle.plan.states import Source, Stage
 from voting.count.kinds import BallotSpec
 from voting.count.rules import GradingRule, Threshold
 
@@ -378,7 +379,7 @@ class Rules:
         Section.AFTER,
         _("Additional stages"),
         _("Unused stages create no to-dos or documents."),
-        choices={stage.value: stage.label for stage in Stage if stage in OPTIONAL},
+        choices=SWITCHED_STAGES,
         default=[],
     )
     demanded: tuple[str, ...] = rule(
@@ -386,8 +387,8 @@ class Rules:
         Section.AFTER,
         _("Stages that must be done"),
         _("The others stay on offer, and nobody is asked for them. Without a review, a report counts once it is in."),
-        choices={stage.value: stage.label for stage in ON_OFFER},
-        default=[stage.value for stage in ON_OFFER],
+        choices=STAGES_ON_OFFER,
+        default=["review", "archive", "reporting"],  # what every plan demanded before this rule existed
         optional=True,
     )
     channels: tuple[str, ...] = rule(
@@ -562,11 +563,11 @@ class Rules:
         """Whether a year has anything of this stage. Objections and letters can follow a mere announcement."""
         if stage == Stage.FEEDBACK and (self.objections or self.offers_letters):
             return True
-        return stage not in OPTIONAL or stage in self.stages
+        return stage not in SWITCHED_STAGES or stage in self.stages
 
     def demands(self, stage: str) -> bool:
         """Whether anybody is asked for the stage."""
-        return stage not in ON_OFFER or stage in self.demanded
+        return stage not in STAGES_ON_OFFER or stage in self.demanded
 
     @property
     def letter_follows(self) -> bool:

@@ -25,6 +25,7 @@ class DefinedStep:
     is_strict: bool
     is_listed: bool
     is_optional: bool
+    holds_sealing: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,7 +38,7 @@ class Offer:
     each: Callable[[Assessment], tuple[str, str]] | None = None  # or a link for each subject with a result
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False)
 class Definition:
     stages: Mapping[str, DefinedStage]  # by key, in their order
     steps: Callable[[Rules], list[DefinedStep]]  # those of a plan with these rules, in their order
@@ -46,6 +47,12 @@ class Definition:
 
 def defined_steps(process: str, rules: Rules) -> list[DefinedStep]:
     return DEFINITIONS[process].steps(rules)
+
+
+def stages_under(rules: Rules, process: str) -> list[DefinedStage]:
+    """Return the stages that a new plan with these rules lists, in their order."""
+    listed = {step.stage for step in defined_steps(process, rules) if step.is_listed and not step.is_optional}
+    return [stage for key, stage in DEFINITIONS[process].stages.items() if key in listed]
 
 
 def stages_of(plan: Plan) -> list[DefinedStage]:

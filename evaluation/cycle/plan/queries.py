@@ -20,6 +20,7 @@ from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.parties import city_is_county
 from evaluation.cycle.plan.schemes.from_text import scheme_in
 from evaluation.cycle.plan.schemes.shipped import Preset, preset_named
+from evaluation.cycle.plan.stages import known_stages
 from evaluation.cycle.plan.states import Delivery, Participation, PlanState, Process, Stage
 from evaluation.cycle.plan.subjects import subject_key
 from voting.models import Poll
@@ -84,7 +85,7 @@ def stages_used(congress_id: int, *more: Combinable) -> QuerySet[PlanStep, Any]:
 def stages_missing_from(used: list[tuple[Any, ...]]) -> set[str]:
     """`used`: the rows of `stages_used`."""
     had = {stage for stage, *_rest in used} | {A_YEAR for row in used if row[1] != Process.MEETING}
-    return {*Stage.values, A_YEAR} - had if used else set()
+    return {*known_stages(), A_YEAR} - had if used else set()
 
 
 def assessments_seen_by(who: Membership) -> QuerySet[Assessment]:
@@ -200,7 +201,7 @@ def has_reported() -> Q:
 def schedule_of(plan: Plan) -> dict[str, tuple[date, date]]:
     """Stage → (first day, last day), in the order of the stages."""
     days = {entry.stage: (entry.starts_on, entry.due_on) for entry in _schedule_entries(plan)}
-    return {stage: days[stage] for stage in Stage.values if stage in days}
+    return {stage: days[stage] for stage in known_stages(plan.process) if stage in days}
 
 
 def due_on(plan: Plan, stage: Stage) -> date | None:

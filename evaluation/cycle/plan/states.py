@@ -31,27 +31,25 @@ class Process(StrEnum):
 NO_YEAR = (Process.MEETING, Process.REVIEW)  # several of these run beside the year of the deputies
 
 
-class Stage(TextChoices):
-    """The stages of a year that have dates of their own (domain: 部署 … 上报)."""
+class Stage(StrEnum):
+    """The keys of the stages whose work the product does, for the modules that do it.
 
-    DEPLOYMENT = "deployment", _("Launch")
-    INVESTIGATION = "investigation", _("Investigation")
-    DRAFTING = "drafting", _("Report writing")
-    REVIEW = "review", _("Report review")
-    OPINIONS = "opinions", _("Opinion collection")
-    CIRCULATION = "circulation", _("Reports sent to members")
-    MEETING = "meeting", _("Report and evaluation meeting")
-    FEEDBACK = "feedback", _("Feedback")
-    RECTIFICATION = "rectification", _("Rectification")
-    RATING_AGAIN = "rating_again", _("Second rating")
-    COMMENDATION = "commendation", _("Choice of outstanding deputies")
-    ARCHIVE = "archive", _("Archiving")
-    REPORTING = "reporting", _("Report to higher level")
+    A stage is declared in its flow (see `stages.py`). One that is done outside the product needs no entry here.
+    """
 
-
-AFTER_THE_MEETING = tuple(Stage)[Stage.values.index(Stage.MEETING) + 1 :]
-OPTIONAL = (Stage.OPINIONS, Stage.FEEDBACK, Stage.RECTIFICATION)  # the rule `stages` switches them
-ON_OFFER = (Stage.REVIEW, Stage.ARCHIVE, Stage.REPORTING)  # every year may have them; see the rule `demanded`
+    ARCHIVE = "archive"
+    CIRCULATION = "circulation"
+    COMMENDATION = "commendation"
+    DEPLOYMENT = "deployment"
+    DRAFTING = "drafting"
+    FEEDBACK = "feedback"
+    INVESTIGATION = "investigation"
+    MEETING = "meeting"
+    OPINIONS = "opinions"
+    RATING_AGAIN = "rating_again"
+    RECTIFICATION = "rectification"
+    REPORTING = "reporting"
+    REVIEW = "review"
 
 
 class SubjectKind(TextChoices):

@@ -1,25 +1,31 @@
 """Which steps a plan has and what each waits for: the rows that its process definition wrote, and questions to them."""
 
+from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import asdict
+from datetime import date
 
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Case, DateField, Exists, F, OuterRef, Q, When
 from django.db.models.functions import Coalesce
 
 from documents.errors import Refusal
 from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.transitions import Condition
 from evaluation.cycle.plan.errors import NoSuchStep, NotItsTurn
+from evaluation.cycle.plan.hooks import DEFINITIONS
 from evaluation.cycle.plan.models import Assessment, Plan, PlanStep, StepHold
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.processes import defined_steps
-from evaluation.cycle.plan.states import ON_OFFER, Stage
+from evaluation.cycle.plan.stages import Inclusion, inclusion_in, known_stages
+from evaluation.cycle.plan.states import SEALED
 
 EVERYBODY = 0  # the round of a plan whose groups hold none of their own
 
 
 def _defined(plan: Plan) -> list[PlanStep]:
     steps = defined_steps(plan.process, Rules.of(plan.parameters))
+    if plan.state in SEALED:  # a step that the flow gained later would raise a to-do in every old year
+        steps = [step for step in steps if step.holds_sealing or plan.steps.filter(name=step.name).exists()]
     return [
         PlanStep(plan=plan, order=order, is_taken=not step.is_optional, **asdict(step))
         for order, step in enumerate(steps, 1)
@@ -29,7 +35,10 @@ def _defined(plan: Plan) -> list[PlanStep]:
 def has_other_steps(plan: Plan) -> bool:
     """Whether the definition gives the plan's rules other steps than those that were written."""
     stored, defined = (
-        [(step.name, step.stage, step.waits_for, step.asks, step.is_strict, step.is_listed) for step in steps]
+        [
+            (step.name, step.stage, step.waits_for, step.asks, step.is_strict, step.is_listed, step.holds_sealing)
+            for step in steps
+        ]
         for steps in (plan.steps.all(), _defined(plan))
     )
     return stored != defined
@@ -49,7 +58,17 @@ def write_steps(plan: Plan) -> bool:
         steps,
         update_conflicts=True,
         unique_fields=["plan", "name"],
-        update_fields=["order", "stage", "waits_for", "asks", "is_strict", "is_listed", "is_optional", "is_taken"],
+        update_fields=[
+            "order",
+            "stage",
+            "waits_for",
+            "asks",
+            "is_strict",
+            "is_listed",
+            "is_optional",
+            "is_taken",
+            "holds_sealing",
+        ],
     )
     return before != {step.name: step.is_taken for step in steps}
 
@@ -74,8 +93,8 @@ def is_optional(plan: Plan, stage: str) -> bool:
 
 
 def is_demanded(plan: Plan, stage: str) -> bool:
-    """Whether anybody is asked for a stage that the plan has. Only a year leaves some to the office's choice."""
-    return not plan.is_year or stage not in ON_OFFER or Rules.of(plan.parameters).demands(stage)
+    """Whether anybody is asked for a stage that the plan has. Its flow may leave that to the plan's rules."""
+    return inclusion_in(plan, stage) != Inclusion.ON_OFFER or Rules.of(plan.parameters).demands(stage)
 
 
 def asks_for(plan: Plan, kind: str) -> bool:
@@ -83,9 +102,29 @@ def asks_for(plan: Plan, kind: str) -> bool:
     return any(kind in step.asks for step in steps_of(plan))
 
 
-def listed_stages(plan: Plan) -> list[Stage]:
+def listed_stages(plan: Plan) -> list[str]:
     """The stages that the line of the year names, in the order of the steps."""
-    return list(dict.fromkeys(Stage(step.stage) for step in steps_of(plan) if step.is_listed))
+    return list(dict.fromkeys(step.stage for step in steps_of(plan) if step.is_listed))
+
+
+def done_on() -> Case:
+    """Return an annotation for `PlanStep`: the last day on which its stage was worked on in the product, or NULL."""
+    processes = defaultdict(list)  # flows that share a declaration share one subquery
+    for process, definition in DEFINITIONS.items():
+        for stage in definition.stages.values():
+            if stage.done_on:
+                processes[stage.key, stage.done_on].append(process)
+    days = (When(stage=key, plan__process__in=names, then=day()) for (key, day), names in processes.items())
+    return Case(*days, output_field=DateField())
+
+
+def day_done(plan: Plan, stage: str) -> date | None:
+    """Return the day on which the stage was done on paper, or else last worked on in the product."""
+    if stage in plan.on_paper:
+        return date.fromisoformat(plan.on_paper[stage])
+    if (day := known_stages(plan.process)[stage].done_on) is None:
+        return None
+    return plan.steps.filter(stage=stage).annotate(day=day()).values_list("day", flat=True).first()
 
 
 def held_stages(plans: Collection[Plan]) -> set[tuple[int, str, int]]:

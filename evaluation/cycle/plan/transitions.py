@@ -30,7 +30,7 @@ from evaluation.cycle.plan.errors import (
     OtherSubjects,
 )
 from evaluation.cycle.plan.hooks import NEEDED_TO_REJOIN
-from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.models import Assessment, Plan, PlanStep
 from evaluation.cycle.plan.queries import assessments, plans
 from evaluation.cycle.plan.relations import interested, leader, of, office, oneself, own, reviewer, writer
 from evaluation.cycle.plan.states import Participation, PlanState, Process, SubjectKind
@@ -96,8 +96,13 @@ UNPUBLISH = planning(
     back=Correction("plan.publish_plan"),
 )
 AMEND = planning("plan.amend_plan", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR, back=REPEAT)
+_OUTLASTS_SEALING = Q(pk__in=PlanStep.objects.filter(holds_sealing=False, is_taken=True).values("plan"))
 RECORD_PAPER_STAGES = planning(
-    "plan.record_paper_stages", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR, back=REPEAT
+    "plan.record_paper_stages",
+    within={RUNNING, SEALED, FINISHED},
+    not_now=NotUnderWay,
+    needs=[Condition(Q(state=RUNNING) | _OUTLASTS_SEALING, NotUnderWay), *OF_A_YEAR],
+    back=REPEAT,
 )
 COPY = planning(
     "plan.copy_plan",

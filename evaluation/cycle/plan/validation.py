@@ -11,8 +11,9 @@ from django.utils.translation import gettext as _
 from evaluation.cycle.plan.ballots.contradictions import contradiction
 from evaluation.cycle.plan.kinds import PassMark, ResultWarning, VoterGroup
 from evaluation.cycle.plan.parameters import Rules
-from evaluation.cycle.plan.processes import defined_steps
-from evaluation.cycle.plan.states import AFTER_THE_MEETING, OPTIONAL, Process, Stage
+from evaluation.cycle.plan.processes import defined_steps, stages_under
+from evaluation.cycle.plan.stages import SWITCHED_STAGES, known_stages, stage_title, stages_before
+from evaluation.cycle.plan.states import Process, Stage
 from evaluation.cycle.plan.wording import contradiction_words
 from voting.count.kinds import BallotSpec
 from voting.count.rules import GradingRule, Threshold
@@ -21,40 +22,20 @@ from voting.spec_errors import in_words
 
 Schedule = Mapping[str, tuple[date, date]]
 
-# a stage whose end must not come before another's beginning, where the process has them in this order
-IN_ORDER = (
-    (Stage.DEPLOYMENT, Stage.DRAFTING),
-    (Stage.DRAFTING, Stage.MEETING),
-    *((Stage.MEETING, later) for later in AFTER_THE_MEETING),
-)
-# stages whose dates drive to-dos; the others may be undated
-DATED = (Stage.DRAFTING, Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)
-
 # characters; what the columns of results and of content items hold
 LONGEST_GRADE = 20
 LONGEST_ITEM = 200
 MOST_GROUPS, LONGEST_GROUP = 20, 20
 
 
-def stages_of(rules: Rules, process: str = Process.CYCLE) -> list[Stage]:
-    """The stages that a plan with these rules would list, in their order."""
-    steps = defined_steps(process, rules)
-    return list(dict.fromkeys(Stage(step.stage) for step in steps if step.is_listed and not step.is_optional))
-
-
 def possible_stages(rules: Rules, process: str = Process.CYCLE) -> set[str]:
     """Return the stages that a plan could have once its rules are amended."""
-    return {step.stage for step in defined_steps(process, replace(rules, stages=OPTIONAL))}
+    return {step.stage for step in defined_steps(process, replace(rules, stages=tuple(SWITCHED_STAGES)))}
 
 
-def comes_before(earlier: Stage, later: Stage, stages: Sequence[Stage]) -> bool:
-    """False only if `stages` has both, the other way round."""
-    return not {earlier, later} <= set(stages) or stages.index(earlier) < stages.index(later)
-
-
-def undated(rules: Rules, schedule: Schedule, process: str = Process.CYCLE) -> list[Stage]:
+def undated(rules: Rules, schedule: Schedule, process: str = Process.CYCLE) -> list[str]:
     """The stages that still lack the dates that they need."""
-    return [stage for stage in stages_of(rules, process) if stage in DATED and stage not in schedule]
+    return [stage.key for stage in stages_under(rules, process) if stage.needs_dates and stage.key not in schedule]
 
 
 def find_errors(
@@ -73,11 +54,11 @@ def find_errors(
         rules = Rules.of(parameters)
     except (KeyError, TypeError, ValueError, ZeroDivisionError) as error:
         return [_("A rule is missing or not recognised: %(error)s.") % {"error": error}]
-    stages = stages_of(rules, process)
+    stages = [stage.key for stage in stages_under(rules, process)]
     missing = undated(rules, schedule, process) if dated else []
     of_reports = _items(items) if Stage.DRAFTING in stages else []
     errors = [*rule_errors(rules), *_other_errors(rules), *of_reports, *_undated(missing)]
-    return [*errors, *_feedback_errors(rules, process), *_order(schedule, stages)]
+    return [*errors, *_feedback_errors(rules, process), *_order(schedule, process)]
 
 
 def rule_errors(rules: Rules) -> list[str]:
@@ -201,26 +182,33 @@ def _items(items: Sequence[str]) -> list[str]:
     ]
 
 
-def _undated(stages: Sequence[Stage]) -> list[str]:
-    return [_("The “%(stage)s” stage has no dates.") % {"stage": stage.label} for stage in stages]
+def _undated(stages: Sequence[str]) -> list[str]:
+    return [_("The “%(stage)s” stage has no dates.") % {"stage": stage_title(stage)} for stage in stages]
 
 
 def _feedback_errors(rules: Rules, process: str) -> list[str]:
     steps = defined_steps(process, rules)
     if rules.announce != "private" or any(step.stage == Stage.FEEDBACK and step.is_listed for step in steps):
         return []
-    return [_("If results are not announced, the “%(stage)s” stage is required.") % {"stage": Stage.FEEDBACK.label}]
+    return [
+        _("If results are not announced, the “%(stage)s” stage is required.") % {"stage": stage_title(Stage.FEEDBACK)}
+    ]
 
 
-def _order(schedule: Schedule, stages: Sequence[Stage]) -> list[str]:
+def _order(schedule: Schedule, process: str) -> list[str]:
     errors = [
-        _("“%(stage)s” ends before it starts.") % {"stage": Stage(stage).label}
+        _("“%(stage)s” ends before it starts.") % {"stage": stage_title(stage)}
         for stage, (first, last) in schedule.items()
         if last < first
     ]
+    # Reports open at the launch and are heard at the meeting. Every later stage needs the meeting's result.
+    later_stages = [stage for stage in known_stages(process) if Stage.MEETING in stages_before(stage, process)]
+    pairs: list[tuple[str, str]] = [(Stage.DEPLOYMENT, Stage.DRAFTING), (Stage.DRAFTING, Stage.MEETING)]
+    pairs += [(Stage.MEETING, later) for later in later_stages]
     return errors + [
-        _("“%(later)s” is due before “%(earlier)s” starts.") % {"later": later.label, "earlier": earlier.label}
-        for earlier, later in IN_ORDER
+        _("“%(later)s” is due before “%(earlier)s” starts.")
+        % {"later": stage_title(later), "earlier": stage_title(earlier)}
+        for earlier, later in pairs
         if earlier in schedule and later in schedule and schedule[later][1] < schedule[earlier][0]
-        if comes_before(earlier, later, stages)
+        if earlier in stages_before(later, process)
     ]

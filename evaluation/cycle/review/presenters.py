@@ -19,6 +19,7 @@ from evaluation.cycle.opinion.queries import closing_of, reviewed_by, summary, w
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.on_paper import stages_on_paper
 from evaluation.cycle.plan.queries import due_on, schedule_of, scheme_of
+from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.states import Participation, Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.plan.todos import period_of
@@ -68,7 +69,7 @@ class SubjectRow:
         """The first to-do, and a second rating whose time runs while the unit rectifies."""
         steps = {todo.kind: (title_of(todo.kind), todo.due_on) for todo in self.waits_for[:1]}
         if self.again_by and self.ratings.needs_another and len(self.ratings.each) == 1:
-            steps.setdefault(RATE_AGAIN.name, (str(Stage.RATING_AGAIN.label), self.again_by))
+            steps.setdefault(RATE_AGAIN.name, (stage_title(Stage.RATING_AGAIN), self.again_by))
         return list(steps.values())
 
 

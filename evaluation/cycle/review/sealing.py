@@ -7,13 +7,14 @@ from django.utils.translation import gettext as _
 from evaluation.cycle.archive.unfinished import Awaited
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import taking_part
+from evaluation.cycle.plan.stages import flow_has
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.review.ratings import ratings_of
 from evaluation.cycle.review.todos import PAGE
 
 
 def awaited_ratings(plan: Plan) -> Iterator[Awaited]:
-    if not plan.is_review:
+    if not flow_has(plan, Stage.RATING_AGAIN):
         return
     subjects = ratings_of(list(taking_part(plan).filter(result__isnull=False).select_related("plan")))
     is_asked = Stage.RATING_AGAIN not in plan.on_paper

@@ -1,16 +1,18 @@
-"""A process with a step that is done outside the product. It borrows a stage that the year does not use."""
+"""A process with a step that is done outside the product."""
 
 from viewflow import this
 from viewflow.workflow import flow
 
+from evaluation.cycle.plan.stages import DefinedStage, MenuLine
 from workflows import conditions
 from workflows.definitions import defines
 from workflows.flows import stages
 from workflows.flows.common import LOCK
-from workflows.flows.review import RATING_AGAIN
 from workflows.flows.who import the_organiser
 from workflows.nodes import ForEach, Meet, Step
 from workflows.scope import rounds, scope_of
+
+INTERVIEW = DefinedStage("interview", "约谈", MenuLine("约谈", "record_paper_stages"))
 
 
 @defines("with_interview")
@@ -20,7 +22,7 @@ class WithInterviewFlow(flow.Flow):
     start = flow.StartHandle().Next(this.each_round)
     each_round = ForEach(this.rounds).Next(this.count)
     count = Step("开会计票", stage=stages.MEETING, who=the_organiser, over=conditions.counted).Next(this.interview)
-    interview = Step("领导约谈", stage=RATING_AGAIN, early=True, who=the_organiser).Next(this.rounds_over)
+    interview = Step("领导约谈", stage=INTERVIEW, early=True, who=the_organiser).Next(this.rounds_over)
     rounds_over = Meet().Next(this.archive)
     archive = Step("归档", stage=stages.ARCHIVE, who=the_organiser, over=conditions.sealed).Next(this.end)
     end = flow.End()

@@ -5,6 +5,7 @@ import pytest
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.processes import stages_of
 from evaluation.cycle.plan.schemes.shipped import preset_named
+from evaluation.cycle.plan.stages import dated_after, known_stages
 
 
 def plan_of(scheme, process):
@@ -31,3 +32,24 @@ def test_a_plans_stages_give_its_menu_lines_in_order(scheme, process, lines):
 def test_the_stages_of_a_review_are_in_the_order_of_its_steps():
     keys = [stage.key for stage in stages_of(plan_of("department", "review"))]
     assert keys[:7] == ["deployment", "investigation", "drafting", "review", "opinions", "circulation", "meeting"]
+
+
+@pytest.mark.parametrize("process", ["cycle", "meeting"])
+def test_the_stages_of_other_flows_are_placed_among_a_flows_own(process):
+    before = "deployment investigation drafting review opinions circulation"
+    after = "feedback rectification rating_again commendation archive reporting"
+    assert list(known_stages(process)) == f"{before} meeting {after}".split()
+
+
+@pytest.mark.parametrize(
+    ("stage", "earlier"),
+    [
+        ("drafting", ""),
+        ("review", "drafting"),
+        ("meeting", "deployment investigation drafting review opinions circulation"),
+        ("rating_again", "rectification"),
+        ("archive", "meeting"),
+    ],
+)
+def test_a_stage_is_dated_after_the_meeting_or_after_the_stage_that_it_names(stage, earlier):
+    assert dated_after(stage, "review") == earlier.split()

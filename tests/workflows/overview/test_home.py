@@ -17,6 +17,7 @@ from evaluation.cycle.plan.actions.choosing import choose_deputies
 from evaluation.cycle.plan.actions.creating import copy_plan, create_plan
 from evaluation.cycle.plan.actions.editing import edit_plan
 from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.states import PlanState, Stage
 from evaluation.cycle.report.actions import return_report
 from tests.factories import make_activity, make_result, publish
@@ -67,8 +68,8 @@ def test_opinions_that_are_all_collected_are_done_while_reports_are_reviewed(tow
     play.opinions_done(town_plan)
     assert Todo.objects.filter(kind="report.draft").exists()
     states = {str(stage["label"]): stage["state"] for stage in Year(town_plan, people.insider).stages}
-    assert states[str(Stage.OPINIONS.label)] == "done"
-    assert states[str(Stage.MEETING.label)] == "next"
+    assert states[stage_title(Stage.OPINIONS)] == "done"
+    assert states[stage_title(Stage.MEETING)] == "next"
 
 
 @pytest.mark.slow
@@ -77,8 +78,8 @@ def test_a_stage_that_somebody_has_passed_is_not_called_unbegun(
 ) -> None:
     return_report(report=play.hand_in(ours), remarks="缺少不足之处", by=people.colleague)
     states = {str(stage["label"]): stage["state"] for stage in Year(town_plan, people.insider).stages}
-    assert (states[str(Stage.DRAFTING.label)], states[str(Stage.REVIEW.label)]) == ("now", "now")
-    assert states[str(Stage.MEETING.label)] == "next"
+    assert (states[stage_title(Stage.DRAFTING)], states[stage_title(Stage.REVIEW)]) == ("now", "now")
+    assert states[stage_title(Stage.MEETING)] == "next"
 
 
 def test_the_stage_line_goes_on_while_a_result_without_a_stage_of_its_own_is_acknowledged(
@@ -288,4 +289,4 @@ def test_a_leaders_own_report_is_outstanding_like_any_other(people, committed):
 def test_feedback_that_some_have_had_goes_on_while_others_await_their_meeting(ours: Assessment, people: People) -> None:
     make_result(ours, ("称职", 28), notified_at=now())
     states = {stage["label"]: stage["state"] for stage in Year(Plan.objects.get(), people.insider).stages}
-    assert (states[Stage.FEEDBACK.label], states[Stage.RECTIFICATION.label]) == ("now", "next")
+    assert (states[stage_title(Stage.FEEDBACK)], states[stage_title(Stage.RECTIFICATION)]) == ("now", "next")

@@ -15,6 +15,7 @@ from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.on_paper import stages_on_paper
 from evaluation.cycle.plan.papers.days import day_of
 from evaluation.cycle.plan.papers.registry import Entry
+from evaluation.cycle.plan.stages import flow_has
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.result.grading.from_count import corrections_for
 from evaluation.cycle.result.models import Result
@@ -55,7 +56,7 @@ def _dated(assessment: Assessment, letter: FeedbackLetter, going_out_on: date | 
     rated_again = Meeting.objects.filter(
         deputies__assessment__repeats=assessment, state=MeetingState.CLOSED, starts_at__date__lte=letter.made_on
     )
-    if plan.is_review and rated_again.exists():
+    if flow_has(plan, Stage.RATING_AGAIN) and rated_again.exists():
         return replace(letter, made_on=None, **letter.deadlines_on(None))
     return letter
 

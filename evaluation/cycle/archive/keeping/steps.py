@@ -22,7 +22,8 @@ from evaluation.cycle.meeting.count.joint import signed_count
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.plan.stages import flow_has
+from evaluation.cycle.plan.states import PlanState, Stage
 from evaluation.cycle.result.grading.from_count import corrections_for
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import result_beside, results_of
@@ -41,7 +42,9 @@ def _of_congress(congress: Congress) -> FinalSteps:
 
 def _of_plan(plan: Plan) -> FinalSteps:
     """Return the final steps of a plan's papers. For a review, they include those of its further ratings."""
-    further = plan.copies.single_meetings().exclude(state=PlanState.CANCELLED) if plan.is_review else ()
+    further = (
+        plan.copies.single_meetings().exclude(state=PlanState.CANCELLED) if flow_has(plan, Stage.RATING_AGAIN) else ()
+    )
     steps = dict(_bulletins(plan))
     for own_steps in FINAL_STEPS.values():
         steps |= own_steps(plan)

@@ -46,6 +46,7 @@ from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.papers.scheme import cited_title
 from evaluation.cycle.plan.parties import is_within_the_office, upward_parties
 from evaluation.cycle.plan.queries import rules_of, taking_part
+from evaluation.cycle.plan.stages import flow_has, known_stages
 from evaluation.cycle.plan.states import MAY_RETURN, Participation, PlanState, Stage
 from evaluation.cycle.plan.steps import is_demanded
 from evaluation.cycle.plan.subjects import subject_name
@@ -94,7 +95,9 @@ def result_bulletin(plan: Plan, publication: Publication | None = None) -> Resul
         use_of_result=rules_of(plan).use_of_result,
         joined=joined_meetings(plan, for_everybody=True),
     )
-    return with_occasion(_with_further_ratings(bulletin, plan, results) if plan.is_review else bulletin, results)
+    return with_occasion(
+        _with_further_ratings(bulletin, plan, results) if flow_has(plan, Stage.RATING_AGAIN) else bulletin, results
+    )
 
 
 def _who_else_reported(plan: Plan, published: QuerySet[Result]) -> dict[str, Any]:
@@ -123,8 +126,9 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     questions = Remark.objects.filter(
         agenda_item__assessment__plan=plan, agenda_item__meeting__practice_of=None, kind=RemarkKind.QUESTION
     )
-    with in_chinese():
-        on_paper = "、".join(str(Stage(stage).label) for stage in stages_on_paper(plan) if stage != Stage.MEETING)
+    marked = [known_stages(plan.process)[key] for key in stages_on_paper(plan) if key != Stage.MEETING]
+    with in_chinese():  # what is recorded after sealing must not change the report
+        on_paper = "、".join(str(stage.title) for stage in marked if stage.holds_sealing)
     year = year_results(plan, results)
     year["round"] = replace(year["round"], notified_by=who_told(plan, year["round"].notified_by))
     handed_in = Counter(taking_part(plan).values_list("report__state", flat=True))
@@ -141,7 +145,9 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         reporter=parties.sender or BLANK_NAME,
         has_letterhead=parties.has_letterhead,
         waiting=without_result().filter(plan=plan).count(),
-        investigated=taking_part(plan).filter(review_steps__step="investigation").count() if plan.is_review else 0,
+        investigated=taking_part(plan).filter(review_steps__step="investigation").count()
+        if flow_has(plan, Stage.INVESTIGATION)
+        else 0,
         reviewed=handed_in[ReportState.ACCEPTED] if is_demanded(plan, Stage.REVIEW) else 0,
         handed_in=handed_in[ReportState.ACCEPTED] + handed_in[ReportState.SUBMITTED],
         on_time=all_on_time(plan),
@@ -156,7 +162,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         talks=Talk.objects.filter(result__in=results, held=True).values("result").distinct().count(),
         on_paper=on_paper,
         stated=STATED_YEAR.answer(plan),
-        rated_again=_rated_again(plan, _further_results(plan)) if plan.is_review else "",
+        rated_again=_rated_again(plan, _further_results(plan)) if flow_has(plan, Stage.RATING_AGAIN) else "",
         joined=joined_meetings(plan),
         next_steps=_reporting_again(plan, results, sent.reported_on if sent else None),
         archived=all(sealed and not (sent and _was_sent_before(sent, sealed)) for sealed in bundles),

@@ -11,11 +11,13 @@ from django.utils.translation import gettext as _
 from evaluation.cycle.meeting.models import AgendaItem
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.stages import flow_has
+from evaluation.cycle.plan.states import Stage
 
 
 def out_of_order(plan: Plan, subjects: Iterable[Assessment], day: date) -> str:
     """Why these subjects of the plan cannot be rated on this day; empty if they can."""
-    if not (plan.is_review or plan.rates_again):
+    if not (flow_has(plan, Stage.RATING_AGAIN) or plan.rates_again):
         return ""
     own = {about.repeats_id or about.pk: about.pk for about in subjects}
     held = AgendaItem.objects.filter(

@@ -84,7 +84,7 @@ def copy_plan(*, plan: Plan, year: int, by: Membership, texts: Mapping[str, str]
         copied_from=plan,
     )
     replace_items(copy, [texts.get(_key_of(item), item.text) for item in plan.content_items.all()])
-    replace_schedule(copy, years_later(_as_carried_out(plan), year - plan.year))
+    replace_schedule(copy, years_later(_as_carried_out(plan), year - plan.year, plan.process))
     return Logged(copy, {"copied_from": plan.pk, "year": year}, about=copy)
 
 

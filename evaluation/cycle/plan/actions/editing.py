@@ -34,17 +34,18 @@ from evaluation.cycle.plan.errors import (
 )
 from evaluation.cycle.plan.from_above import for_a_street
 from evaluation.cycle.plan.models import Amendment, Plan, PlanStep, SchemeText
-from evaluation.cycle.plan.on_paper import possible_on_paper
+from evaluation.cycle.plan.on_paper import open_to_record, stages_on_paper
 from evaluation.cycle.plan.parameters import FROZEN, OF_THE_BALLOT, PARAMETERS, Rules, with_defaults
 from evaluation.cycle.plan.parties import city_is_county, lawful_ballot
-from evaluation.cycle.plan.queries import has_printed_ballots, rules_of, schedule_of, taking_part
+from evaluation.cycle.plan.queries import has_printed_ballots, schedule_of, taking_part
 from evaluation.cycle.plan.recognition import Fact, clean
 from evaluation.cycle.plan.schemes.from_text import PUBLIC, read, scheme_in
 from evaluation.cycle.plan.schemes.of_record import former_text, own_scheme
-from evaluation.cycle.plan.schemes.rescheduling import FOLLOWS, Days, in_order
-from evaluation.cycle.plan.states import PlanState, Source, Stage
+from evaluation.cycle.plan.schemes.rescheduling import Days, in_order
+from evaluation.cycle.plan.stages import dated_after, stage_title
+from evaluation.cycle.plan.states import SEALED, PlanState, Source, Stage
 from evaluation.cycle.plan.transitions import ADD_STEP, AMEND, DROP_STEP, EDIT, RECORD_PAPER_STAGES
-from evaluation.cycle.plan.validation import Schedule, comes_before, find_errors
+from evaluation.cycle.plan.validation import Schedule, find_errors
 
 # -- What the office's revised text makes of a copied draft. It is read as an uploaded scheme is.
 
@@ -97,7 +98,8 @@ def _values(fact: Fact | None) -> list[Any] | None:
 def _with_days(plan: Plan, stated: dict[str, Days]) -> dict[str, Days]:
     """Return the schedule with these days. Another stage moves only if it would end before an earlier one begins."""
     schedule = {**schedule_of(plan), **stated}
-    overtaken = {stage: days for stage, days in in_order(schedule).items() if schedule[stage][1] < days[0]}
+    ordered = in_order(schedule, plan.process)
+    overtaken = {stage: days for stage, days in ordered.items() if schedule[stage][1] < days[0]}
     return schedule | overtaken | stated
 
 
@@ -310,6 +312,7 @@ def record_paper_stages(
 ) -> Logged[Plan]:
     """These stages, and no others, were done on paper on these days. Leaving one out takes it back.
 
+    In a sealed plan, the stages that held up the sealing keep their days.
     `lock_version`: of the plan that the page showed. Raises ChangedMeanwhile, WrongPaperStages.
     """
     if lock_version not in (None, plan.lock_version):
@@ -329,27 +332,34 @@ def as_logged(on_paper: Mapping[str, str]) -> str:
 
 def checked_stages(plan: Plan, days: Mapping[str, date]) -> dict[str, str]:
     """The days as `Plan.on_paper` keeps them. Raises WrongPaperStages."""
-    possible = possible_on_paper(rules_of(plan), plan.process)
-    if days.keys() - set(possible):
+    changeable = open_to_record(plan)
+    sealed = stages_on_paper(plan) if plan.state in SEALED else {}
+    fixed = {stage: day for stage, day in sealed.items() if stage not in changeable}
+    if any(stage not in changeable and day != fixed.get(stage) for stage, day in days.items()):
         raise WrongPaperStages([_("Only this plan's stages before archiving can be recorded here.")])
-    marked = {stage: days[stage] for stage in possible if stage in days}
+    marked = fixed | {stage: days[stage] for stage in changeable if stage in days}
     met = Stage.MEETING in marked or taking_part(plan).filter(result__isnull=False).exists()
     held = plan.meetings.filter(state="closed").aggregate(first=Min("starts_at"))["first"]
     errors = []
     for stage, day in marked.items():
+        if stage in fixed:
+            continue
         if error := event_day_error(day):
-            errors.append(_("%(name)s: %(reason)s") % {"name": stage.label, "reason": error})
-        follows = [earlier for earlier in FOLLOWS.get(stage, ()) if comes_before(earlier, stage, possible)]
+            errors.append(_("%(name)s: %(reason)s") % {"name": stage_title(stage), "reason": error})
+        follows = dated_after(stage, plan.process)
         if Stage.MEETING in follows and not met:
-            errors.append(_("“%(stage)s” follows the meeting, which is not recorded yet.") % {"stage": stage.label})
+            errors.append(
+                _("“%(stage)s” follows the meeting, which is not recorded yet.") % {"stage": stage_title(stage)}
+            )
         is_new = plan.on_paper.get(stage) != day.isoformat()
         if is_new and held and Stage.MEETING in follows and Stage.MEETING not in marked and day < localdate(held):
             errors.append(_too_early(stage, Stage.MEETING))
         errors += [_too_early(stage, earlier) for earlier in follows if marked.get(earlier, day) > day]
     if errors:
         raise WrongPaperStages(errors)
-    return {stage.value: day.isoformat() for stage, day in marked.items()}
+    return {stage: day.isoformat() for stage, day in marked.items()}
 
 
-def _too_early(later: Stage, earlier: Stage) -> str:
-    return _("“%(later)s” is dated before “%(earlier)s”.") % {"later": later.label, "earlier": earlier.label}
+def _too_early(later: str, earlier: str) -> str:
+    titles = {"later": stage_title(later), "earlier": stage_title(earlier)}
+    return _("“%(later)s” is dated before “%(earlier)s”.") % titles

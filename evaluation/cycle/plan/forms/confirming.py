@@ -18,6 +18,7 @@ from evaluation.cycle.plan.kinds import Kind
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parameters import EDITED, PARAMETERS, WORKFLOW_RULES, of_missing_stages, with_defaults
 from evaluation.cycle.plan.parties import city_is_county
+from evaluation.cycle.plan.processes import stages_under
 from evaluation.cycle.plan.queries import rules_of, schedule_of
 from evaluation.cycle.plan.recognition import Fact, Finding, Sentence, basis_of
 from evaluation.cycle.plan.recognition.dates import day_named, same_day
@@ -26,9 +27,10 @@ from evaluation.cycle.plan.schemes.of_record import citing, is_of_record, is_sta
 from evaluation.cycle.plan.schemes.rescheduling import AT_LEAST, around
 from evaluation.cycle.plan.schemes.shipped import preset_named, usual_preset
 from evaluation.cycle.plan.schemes.years import for_year
+from evaluation.cycle.plan.stages import known_stages
 from evaluation.cycle.plan.states import Source, Stage
 from evaluation.cycle.plan.subjects import applying
-from evaluation.cycle.plan.validation import DATED, stages_of, undated
+from evaluation.cycle.plan.validation import undated
 from evaluation.cycle.plan.wording import days_words, words_for, words_in
 
 DEFAULT = "default"
@@ -83,7 +85,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
         self.missing = of_missing_stages(plan.parameters) - self.found.rules.keys()
         stated, usual = schedule_of(plan), preset_named(plan.scheme, plan.congress.level)
         days = {stage: days.in_year(plan.year) for stage, days in usual.schedule.items()} if usual else {}
-        offered = around(days, stated, timezone.localdate())
+        offered = around(days, stated, timezone.localdate(), plan.process)
         self.offered = {stage: offered[stage] for stage in undated(rules, stated, plan.process) if stage in offered}
         if rules.measures_days and (span := self.offered.get(Stage.RECTIFICATION)):
             # its end caps the scheme's days for measures, which begin with a feedback that may come weeks later
@@ -101,10 +103,11 @@ class ConfirmForm(DetailsForm, WithoutBasis):
         shown -= {*self.questions, *self.missing}
         keys = [key for key in EDITED if key in shown]
         items = [item.text for item in plan.content_items.all()]
+        listed = [stage.key for stage in stages_under(rules, plan.process)]
         super().__init__(
             data,
             schedule=stated,
-            stages=[stage for stage in stages_of(rules, plan.process) if rules.demands(stage) or stage in stated],
+            stages=[stage for stage in listed if rules.demands(stage) or stage in stated],
             parameters=plan.parameters,
             keys=tuple(key for key in keys if PARAMETERS[key].kind not in _ELSEWHERE),
             has_groups=plan.is_about_deputies,
@@ -198,7 +201,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
 
     def _proposed_days(self, stage: str) -> tuple[date | None, date | None]:
         first, last = (self.fields[f"{stage}__{end}"].initial for end in ("first", "last"))
-        return self.offered.get(Stage(stage), (first, last))
+        return self.offered.get(stage, (first, last))
 
     @property
     def doubts_year(self) -> bool:
@@ -237,10 +240,11 @@ class ConfirmForm(DetailsForm, WithoutBasis):
                 words = _("%s (a proposal: check it)") % words
             elif found and (found.is_counted or not found.sure):
                 words = _("%s (an estimate: check it)") % words
+            defined = known_stages(self.plan.process)[stage]
             is_in_doubt = found is not None and not found.sure and not found.is_counted
-            is_lacking = (not first and stage in DATED) or (stage in self.offered and bool(self.found.schedule))
+            is_lacking = (not first and defined.needs_dates) or (stage in self.offered and bool(self.found.schedule))
             fields, sentences = [self[f"{stage}__first"], self[f"{stage}__last"]], found.sentences if found else ()
-            yield Line(stage, str(stage.label), words, fields, sentences, unclear=is_in_doubt or is_lacking)
+            yield Line(stage, str(defined.title), words, fields, sentences, unclear=is_in_doubt or is_lacking)
 
     def item_sentences(self) -> tuple[Sentence, ...]:
         return _sentences(self.found.items)[:1]

@@ -25,7 +25,8 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parameters import PARAMETERS
 from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.plan.schemes.years import for_year
-from evaluation.cycle.plan.states import OPTIONAL, PlanState, Stage
+from evaluation.cycle.plan.stages import SWITCHED_STAGES
+from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.plan.validation import LONGEST_ITEM
 
 
@@ -100,7 +101,7 @@ class ScheduleForm(VersionForm):
     """First and last day of every stage, or the last alone; both empty: the stage has no dates of its own."""
 
     def __init__(
-        self, data: Any = None, *, schedule: Mapping[str, tuple[date, date]], stages: Sequence[Stage], **kwargs: Any
+        self, data: Any = None, *, schedule: Mapping[str, tuple[date, date]], stages: Sequence[str], **kwargs: Any
     ) -> None:
         super().__init__(data, **kwargs)
         self.stages = stages
@@ -123,17 +124,17 @@ class ScheduleForm(VersionForm):
 
     def changes(self) -> dict[str, Any]:
         days = {
-            stage.value: (first, self.cleaned_data[f"{stage}__last"])
+            stage: (first, self.cleaned_data[f"{stage}__last"])
             for stage in self.stages
             if (first := self.cleaned_data[f"{stage}__first"])
         }
         return {**super().changes(), "schedule": days}
 
-    def rows(self) -> list[tuple[Stage, BoundField, BoundField]]:
+    def rows(self) -> list[tuple[str, BoundField, BoundField]]:
         """(stage, first day, last day)."""
         return [(stage, self[f"{stage}__first"], self[f"{stage}__last"]) for stage in self.stages]
 
-    def days_of(self, stage: Stage) -> tuple[date, date] | None:
+    def days_of(self, stage: str) -> tuple[date, date] | None:
         """What the boxes say; None while one is empty or cannot be read."""
         names = (f"{stage}__first", f"{stage}__last")
         if self.is_bound and self.errors.keys() & set(names):
@@ -168,7 +169,7 @@ class AmendForm(ReasonForm, ScheduleForm, RulesForm):
         dated = {stage for stage in changes["schedule"] if not self.fields[f"{stage}__last"].initial}
         if "stages" in self.keys and "stages" not in changes["parameters"]:
             kept = set(self.parameters["stages"]["value"])
-            if dated.intersection(OPTIONAL) - kept:
-                stages = [stage.value for stage in Stage if stage in kept | dated.intersection(OPTIONAL)]
+            if dated.intersection(SWITCHED_STAGES) - kept:
+                stages = [stage for stage in SWITCHED_STAGES if stage in kept | dated]
                 changes["parameters"]["stages"] = {"value": stages, "basis": ""}
         return changes

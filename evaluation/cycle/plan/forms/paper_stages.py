@@ -9,23 +9,23 @@ from django.utils.translation import gettext as _
 
 from documents.forms.fields import DayField
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.on_paper import possible_on_paper, stages_on_paper
-from evaluation.cycle.plan.queries import rules_of, schedule_of
-from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.on_paper import open_to_record, stages_on_paper
+from evaluation.cycle.plan.queries import schedule_of
+from evaluation.cycle.plan.stages import stage_title
 
 
 class PaperStagesFields(forms.Form):
     """A tick and a day for each stage; they are cleaned into `on_paper`. Nothing is ticked for the user."""
 
-    paper_stages: tuple[Stage, ...] = ()
+    paper_stages: tuple[str, ...] = ()
 
     def ask_about(self, plan: Plan) -> None:
-        self.paper_stages = tuple(possible_on_paper(rules_of(plan), plan.process))
+        self.paper_stages = tuple(open_to_record(plan))
         marked, today = stages_on_paper(plan), timezone.localdate()
         passed = {stage: last for stage, (_first, last) in schedule_of(plan).items() if last <= today}
         for stage in self.paper_stages:
             self.fields[f"{stage}__done"] = forms.BooleanField(
-                label=stage.label, required=False, initial=stage in marked
+                label=stage_title(stage), required=False, initial=stage in marked
             )
             self.fields[f"{stage}__day"] = DayField(
                 label=_("Completed on"), required=False, initial=marked.get(stage) or passed.get(stage)
@@ -38,7 +38,7 @@ class PaperStagesFields(forms.Form):
             name = f"{stage}__day"
             done, day = cleaned.pop(f"{stage}__done", False), cleaned.pop(name, None)
             if done and day:
-                days[stage.value] = day
+                days[stage] = day
             elif done and name not in self.errors:
                 self.add_error(name, _("Enter the date on which this stage was completed."))
             elif day and day != self.fields[name].initial:

@@ -18,10 +18,10 @@ from evaluation.cycle.plan.kinds import Kind
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.scheme import implementation_plan, schedule_row
 from evaluation.cycle.plan.parameters import PARAMETERS
+from evaluation.cycle.plan.processes import stages_under
 from evaluation.cycle.plan.queries import rules_of, schedule_of
 from evaluation.cycle.plan.recognition.text import SchemeText, clean
 from evaluation.cycle.plan.schemes.of_record import former_text, own_scheme
-from evaluation.cycle.plan.validation import stages_of
 
 ITEMS, DAYS = "述职内容", "时间"
 RULES = {  # by the placeholder of the paper
@@ -65,7 +65,7 @@ class WritingForm(DetailsForm, WithoutBasis):
 
     def __init__(self, data: Any = None, *, plan: Plan) -> None:
         rules = rules_of(plan)
-        stages = stages_of(rules, plan.process)
+        stages = [stage.key for stage in stages_under(rules, plan.process)]
         self.lines = _text(plan)
         named = {part.name for line in self.lines for part in line.parts if isinstance(part, Blank)}
         super().__init__(
@@ -157,5 +157,5 @@ class OwnTextForm(VersionForm):
 def _text(plan: Plan) -> list[Line]:
     """With all stages, also those that have no days yet."""
     paper = implementation_plan(plan)
-    rows = tuple(schedule_row(stage, "", paper.round) for stage in stages_of(rules_of(plan), plan.process))
+    rows = tuple(schedule_row(stage, "", paper.round) for stage in stages_under(rules_of(plan), plan.process))
     return text_with_blanks(replace(paper, schedule=rows), {ITEMS, DAYS, DEPUTIES, *RULES})

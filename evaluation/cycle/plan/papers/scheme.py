@@ -44,28 +44,15 @@ from evaluation.cycle.plan.papers.facts import (
     who_collects,
 )
 from evaluation.cycle.plan.parameters import Rules, with_defaults
+from evaluation.cycle.plan.processes import stages_under
 from evaluation.cycle.plan.queries import approval_of, due_on, list_fingerprint, rules_of, schedule_of
 from evaluation.cycle.plan.schemes.of_record import own_scheme
 from evaluation.cycle.plan.schemes.rescheduling import Days
 from evaluation.cycle.plan.schemes.shipped import preset_named
-from evaluation.cycle.plan.states import OPTIONAL, Delivery, Participation, PlanState, Source, Stage
+from evaluation.cycle.plan.stages import After, DefinedStage, Inclusion, inclusion_in, known_stages
+from evaluation.cycle.plan.states import Delivery, Participation, PlanState, Source, Stage
 from evaluation.cycle.plan.wording import default_title, how_decided, own_line_words, warnings_words
 
-STAGE_WORDS = {
-    Stage.DEPLOYMENT: ("动员部署", "制定并印发方案，部署{w.review}有关工作。"),
-    Stage.INVESTIGATION: ("调查研究", "组织调查，形成调查报告。"),
-    Stage.DRAFTING: ("撰写报告", "{w.party}撰写书面{w.report}并按时上交。"),
-    Stage.REVIEW: ("审核报告", "审核{w.report}，提出修改意见。"),
-    Stage.OPINIONS: ("征求意见", "通过{channels}等形式征求{asked}意见建议。"),
-    Stage.CIRCULATION: ("印发报告", "将{w.report}发给参会人员。"),
-    Stage.MEETING: ("{w.review}", "召开{meeting}，听取{w.oral}，提问{debate}，进行无记名{w.vote}。"),
-    Stage.FEEDBACK: ("反馈结果", "向{concerned}反馈{w.vote}结果和{debate}意见。"),
-    Stage.RECTIFICATION: ("整改提高", "针对问题制定{measures}。"),
-    Stage.RATING_AGAIN: ("再次{w.vote}", "对{w.vote}未通过的，听取整改情况报告，再次进行{w.vote}。"),
-    Stage.COMMENDATION: ("评选表扬", "根据{w.vote}结果，研究确定优秀代表。"),
-    Stage.ARCHIVE: ("整理归档", "收集{w.review}材料，整理归档。"),
-    Stage.REPORTING: ("总结上报", "汇总{w.vote}结果和{debate}情况，形成报告上报。"),
-}
 # the end of a term amends no plan
 _AS_PLANNED = Q(participation=Participation.ACTIVE) | Q(
     participation=Participation.WITHDRAWN, participation_reason__in=TERM_ENDED
@@ -95,8 +82,8 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
     if plan.is_review:  # its opinions come before its reports
         dates = dict(sorted(dates.items(), key=lambda entry: entry[1][0]))
     shared = round_of(plan)
-    if not plan.is_review:  # the days of a stage outlast the stage
-        dates = {stage: days for stage, days in dates.items() if stage not in OPTIONAL or stage in rules.stages}
+    switched_off = {stage for stage in dates if inclusion_in(plan, stage) == Inclusion.SWITCHED} - set(rules.stages)
+    dates = {stage: days for stage, days in dates.items() if stage not in switched_off}  # its days outlast a stage
     if shared.decides and Stage.RECTIFICATION not in rules.stages:  # nothing is rated, so nothing is rated again
         dates = {stage: days for stage, days in dates.items() if stage not in {Stage.RECTIFICATION, Stage.RATING_AGAIN}}
     is_named = bool(rules.report_to_name) or plan.parameters["report_to"]["source"] != Source.DEFAULT
@@ -110,7 +97,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         period=period_words(rules, plan.year, plan.subjects),
         items=tuple(plan.content_items.values_list("text", flat=True)),
         reporting=reporting,
-        schedule=tuple(_dated_row(plan, Stage(stage), dates, shared) for stage in dates),
+        schedule=_schedule(plan, dates, shared),
         composition=_composition(reporting),
         selection=rule_sentences.selection(rules, has_groups=of_plan["by_groups"])
         + "述职按选区进行。" * rules.by_constituency,
@@ -143,8 +130,27 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
     )
 
 
-def _dated_row(plan: Plan, stage: Stage, dates: Mapping[str, Days], shared: Round) -> ScheduleRow:
-    row = schedule_row(stage, _period(stage, *dates[stage], year=plan.year), shared)
+def _schedule(plan: Plan, dates: Mapping[str, Days], shared: Round) -> tuple[ScheduleRow, ...]:
+    """Return a row for each stage that has dates, and then for each whose deadline counts from another stage."""
+    rows = [_dated_row(plan, stage, dates, shared) for stage in dates]
+    rows += [
+        schedule_row(stage, _counted_period(plan, stage.due, shared), shared)
+        for stage in stages_under(rules_of(plan), plan.process)
+        if stage.due and stage.key not in dates
+    ]
+    return tuple(rows)
+
+
+def _counted_period(plan: Plan, due: After, shared: Round) -> str:
+    """Return a counted deadline in words, such as 述职评议后3个月内."""
+    earlier = schedule_row(known_stages(plan.process)[due.stage], "", shared).stage
+    months = f"{due.months}个月" if due.months else ""
+    days = f"{due.days}日" if due.days else ""
+    return f"{earlier}后{months}{days}内" if months or days else f"{earlier}当日"
+
+
+def _dated_row(plan: Plan, stage: str, dates: Mapping[str, Days], shared: Round) -> ScheduleRow:
+    row = schedule_row(known_stages(plan.process)[stage], _period(stage, *dates[stage], year=plan.year), shared)
     within = rules_of(plan).rectify_within
     limit = f"{within}完成整改" if within and stage == Stage.RECTIFICATION else ""
     if stage == Stage.FEEDBACK and (days := rules_of(plan).feedback_days):
@@ -234,15 +240,17 @@ def _launched_on(plan: Plan) -> date | None:
     return None if published and met and met < published else published
 
 
-def schedule_row(stage: Stage, period: str, shared: Round) -> ScheduleRow:
+def schedule_row(stage: DefinedStage, period: str, shared: Round) -> ScheduleRow:
     """What is done in a stage."""
     filled = {"w": shared.words, "meeting": shared.meeting_name, "channels": shared.channels}
     filled |= {"asked": "选区选民" if shared.about_deputies else "各方面", "concerned": concerned(shared)}
     filled |= {"debate": shared.words.debate, "measures": "措施，逐项整改销号" if shared.signs_off else "整改措施"}
     with in_chinese():
-        words = STAGE_WORDS.get(stage) or (str(stage.label), f"开展{stage.label}。")
-    name, work = (text.format(**filled) for text in words)
-    return ScheduleRow(stage=name, period=period, work=work)
+        if stage.wording is None:
+            return ScheduleRow(stage=str(stage.title), period=period, work=f"开展{stage.title}。")
+    return ScheduleRow(
+        stage=stage.wording.name.format(**filled), period=period, work=stage.wording.work.format(**filled)
+    )
 
 
 def _status(plan: Plan) -> str:

@@ -44,7 +44,9 @@ from evaluation.cycle.plan.schemes.from_text import read
 from evaluation.cycle.plan.schemes.of_record import has_former_text, own_scheme
 from evaluation.cycle.plan.selection.proposal import left_off
 from evaluation.cycle.plan.selection.reviewers import Reviewing
+from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.states import Delivery, Participation, PlanState, Source, Stage
+from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.plan.subjects import applying, subject_columns
 from evaluation.cycle.plan.transitions import (
     ADD_ASSESSMENT,
@@ -268,7 +270,7 @@ class PlanPage:
     def past_stages(self) -> str:
         """The stages whose last day has gone by, in words: what a plan published today would be late with."""
         past = (days.stage for days in self.schedule if days.last < timezone.localdate())
-        return join_words(stage.label for stage in past if self.rules.has(stage) or not self.plan.is_year)
+        return join_words(stage_title(stage) for stage in past if has_step(self.plan, stage))
 
     @property
     def has_begun(self) -> bool:
@@ -277,7 +279,7 @@ class PlanPage:
 
     @property
     def done_on_paper(self) -> list[tuple[str, str]]:
-        return [(str(Stage(stage).label), date_format(day)) for stage, day in stages_on_paper(self.plan).items()]
+        return [(stage_title(stage), date_format(day)) for stage, day in stages_on_paper(self.plan).items()]
 
     @property
     def in_short(self) -> list[dict[str, str]]:
@@ -289,7 +291,7 @@ class PlanPage:
             "edit_grading": f"{self.marking_words}\n{self.grading_words}",
             "edit_plan": "\n".join(labelled(line.label, line.words) for line in local) or unchanged,
             "edit_schedule": "\n".join(
-                labelled(days.stage.label, days_words(days.first, days.last, year)) for days in self.schedule
+                labelled(days.title, days_words(days.first, days.last, year)) for days in self.schedule
             ),
             "choose_deputies": ngettext("%(count)s reporting deputy", "%(count)s reporting deputies", chosen)
             % {"count": chosen},
@@ -445,7 +447,7 @@ def history_of_closings(rows: Iterable[Closing]) -> list[dict[str, object]]:
 def change_lines(before: dict[str, Any], after: dict[str, Any]) -> list[str]:
     """Return a line for each date and rule that differs, from the values as an amendment keeps them."""
     changes: list[tuple[object, str, str]] = [
-        (Stage(stage).label, _span(before["schedule"][stage]), _span(days))
+        (stage_title(stage), _span(before["schedule"][stage]), _span(days))
         for stage, days in after.get("schedule", {}).items()
     ]
     for key, entry in after.get("parameters", {}).items():

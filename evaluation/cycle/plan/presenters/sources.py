@@ -8,6 +8,7 @@ from datetime import date
 
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import schedule_of, scheme_of
+from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.states import Source, Stage
 
 
@@ -15,11 +16,15 @@ from evaluation.cycle.plan.states import Source, Stage
 class StageDays:
     """A stage's first and last day, with their source."""
 
-    stage: Stage
+    stage: str
     first: date
     last: date
     source: Source
     basis: str
+
+    @property
+    def title(self) -> str:
+        return stage_title(self.stage)
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,9 +41,7 @@ def days_with_source(plan: Plan) -> list[StageDays]:
     preset, dated = scheme_of(plan), schedule_of(plan)
     known = preset.schedule if preset else {}
     found = []
-    for stage in Stage:
-        if (days := dated.get(stage)) is None:
-            continue
+    for stage, days in dated.items():
         stated = known.get(stage)
         unchanged = stated is not None and stated.in_year(plan.year) == days
         source, basis = (Source(stated.source), stated.basis) if stated and unchanged else (Source.LOCAL, "")

@@ -14,7 +14,8 @@ from evaluation.cycle.plan.parameters import PARAMETERS
 from evaluation.cycle.plan.recognition import Fact, Recognised, StageDays, basis_of, recognise
 from evaluation.cycle.plan.schemes.rescheduling import in_order
 from evaluation.cycle.plan.schemes.shipped import Days, Preset, presets, review_presets, usual_preset
-from evaluation.cycle.plan.states import ON_OFFER, Source, Stage
+from evaluation.cycle.plan.stages import STAGES_ON_OFFER
+from evaluation.cycle.plan.states import Process, Source, Stage
 
 A_YEAR = 2025  # in which days are read that any year can take over
 # kinds that may be empty if the text omits them; the others always need a value
@@ -102,7 +103,8 @@ def title_for(scheme: Recognised, year: int) -> str:
 def _schedule(stated: Mapping[str, StageDays], year: int) -> dict[str, Days]:
     """整改 in 12月下旬 does not begin before the meeting of 30 December. One that ends earlier stays as stated."""
     periods = {stage: days for stage, days in stated.items() if days.first < days.last or stage == Stage.MEETING}
-    ordered = in_order({stage: (days.first, days.last) for stage, days in periods.items()})  # a deadline begins nothing
+    spans = {stage: (days.first, days.last) for stage, days in periods.items()}  # a deadline begins nothing
+    ordered = in_order(spans, Process.CYCLE)
     begins = {stage: first for stage, (first, _last) in ordered.items() if first <= stated[stage].last}
     return {stage: _days(replace(days, first=begins.get(stage, days.first)), year) for stage, days in stated.items()}
 
@@ -125,7 +127,7 @@ def _open_level(scheme: Recognised, level: str) -> dict[str, Mapping[str, Any]]:
 def _demanded(found: Recognised) -> Mapping[str, Any]:
     """Of the stages that are always on offer, those that the text names or dates."""
     fact = found.rules.get("demanded")
-    named = [stage.value for stage in ON_OFFER if stage in found.schedule or (fact and stage in fact.value)]
+    named = [stage for stage in STAGES_ON_OFFER if stage in found.schedule or (fact and stage in fact.value)]
     return {"value": named, "source": Source.SCHEME if named else Source.DEFAULT, "basis": fact.basis if fact else ""}
 
 

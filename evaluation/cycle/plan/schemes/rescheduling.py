@@ -6,31 +6,25 @@ from datetime import date, timedelta
 
 from evaluation.base.core.calendar import working_days_from
 from evaluation.cycle.plan.recognition.dates import same_day
-from evaluation.cycle.plan.states import AFTER_THE_MEETING, Stage
+from evaluation.cycle.plan.stages import dated_after, known_stages, stages_before
+from evaluation.cycle.plan.states import Stage
 
 Days = tuple[date, date]
 AT_LEAST = timedelta(days=30)  # default: the least that a whole year's round gets when all its days are over
-_PREPARING = (Stage.DEPLOYMENT, Stage.INVESTIGATION, Stage.DRAFTING, Stage.REVIEW, Stage.OPINIONS, Stage.CIRCULATION)
-# stage → the stages that come before it; rectification may go on after archiving and reporting
-FOLLOWS: Mapping[str, tuple[Stage, ...]] = {
-    **dict.fromkeys(AFTER_THE_MEETING, (Stage.MEETING,)),
-    Stage.REVIEW: (Stage.DRAFTING,),
-    Stage.RATING_AGAIN: (Stage.RECTIFICATION,),
-    Stage.MEETING: _PREPARING,
-}
 
 
-def in_order(schedule: Mapping[str, Days]) -> dict[str, Days]:
+def in_order(schedule: Mapping[str, Days], process: str) -> dict[str, Days]:
     """The same days, but no stage begins before one that it follows begins, or ends before that one ends."""
     ordered: dict[str, Days] = {}
-    for stage in Stage.values:
+    for stage in known_stages(process):
         if stage in schedule:
-            spans = [schedule[stage], *(ordered[earlier] for earlier in FOLLOWS.get(stage, ()) if earlier in ordered)]
+            earlier = [ordered[other] for other in dated_after(stage, process) if other in ordered]
+            spans = [schedule[stage], *earlier]
             ordered[stage] = max(first for first, _last in spans), max(last for _first, last in spans)
     return ordered
 
 
-def years_later(schedule: Mapping[str, Days], years: int) -> dict[str, Days]:
+def years_later(schedule: Mapping[str, Days], years: int, process: str) -> dict[str, Days]:
     """Return the same days in another year.
 
     Whole months stay whole. Any other day off gives way to the next working day, or to the month's last.
@@ -43,7 +37,7 @@ def years_later(schedule: Mapping[str, Days], years: int) -> dict[str, Days]:
         return _worked(begins, _end_of_month(begins)), _worked(ends, _end_of_month(ends))
 
     later = {stage: moved(*days) for stage, days in schedule.items()}
-    return in_order(later) if in_order(schedule) == schedule else later
+    return in_order(later, process) if in_order(schedule, process) == schedule else later
 
 
 def _end_of_month(day: date) -> date:
@@ -56,24 +50,25 @@ def _worked(day: date, latest: date) -> date:
     return following if following <= latest else working_days_from(day, -1)
 
 
-def around(usual: Mapping[str, Days], stated: Mapping[str, Days], today: date) -> dict[str, Days]:
+def around(usual: Mapping[str, Days], stated: Mapping[str, Days], today: date, process: str) -> dict[str, Days]:
     """Return the usual days of the stages that a text leaves undated: around its meeting, else not before today."""
     if Stage.MEETING in stated and Stage.MEETING in usual:
         (first, last), (usual_first, usual_last) = stated[Stage.MEETING], usual[Stage.MEETING]
-        shifts = {stage: first - usual_first if stage in _PREPARING else last - usual_last for stage in usual}
+        preparing = stages_before(Stage.MEETING, process)
+        shifts = {stage: first - usual_first if stage in preparing else last - usual_last for stage in usual}
         usual = {stage: (days[0] + shifts[stage], days[1] + shifts[stage]) for stage, days in usual.items()}
     elif not stated and all(first.year >= today.year for first, _last in usual.values()):
-        usual = {**usual, **reschedule(usual, today)}
+        usual = {**usual, **reschedule(usual, today, process)}
     begins = stated[Stage.DEPLOYMENT][0] if Stage.DEPLOYMENT in stated else date.min
     usual = {stage: (max(first, begins), max(last, begins)) for stage, (first, last) in usual.items()}
     return {
         stage: (_worked(first, date(first.year, 12, 31)), _worked(last, date(last.year, 12, 31)))
-        for stage, (first, last) in in_order({**usual, **stated}).items()
+        for stage, (first, last) in in_order({**usual, **stated}, process).items()
         if stage not in stated
     }
 
 
-def reschedule(schedule: Mapping[str, Days], today: date) -> dict[str, Days]:
+def reschedule(schedule: Mapping[str, Days], today: date, process: str) -> dict[str, Days]:
     """The stages that are over, moved to today and after, and those that have to move to stay behind them.
 
     They end before the next stage that is not over; where there is none, with the year, or after `AT_LEAST`.
@@ -95,5 +90,6 @@ def reschedule(schedule: Mapping[str, Days], today: date) -> dict[str, Days]:
         passed = (day - begins).days
         return working_days_from(today + timedelta(days=passed * min(room, took) // took if took else 0), 0)
 
-    proposed = in_order({**schedule, **{stage: (moved(first), moved(last)) for stage, (first, last) in over.items()}})
+    later = {stage: (moved(first), moved(last)) for stage, (first, last) in over.items()}
+    proposed = in_order({**schedule, **later}, process)
     return {stage: days for stage, days in proposed.items() if days != schedule[stage]}

@@ -32,14 +32,16 @@ from evaluation.cycle.plan.parameters import EDITED, FROZEN
 from evaluation.cycle.plan.parties import holder_is_open
 from evaluation.cycle.plan.presenters.choosing import Choosing
 from evaluation.cycle.plan.presenters.plan import PlanPage
+from evaluation.cycle.plan.processes import stages_under
 from evaluation.cycle.plan.queries import draft_fingerprint, reviewers, rules_of, schedule_of
 from evaluation.cycle.plan.recognition.approval import passed_by
 from evaluation.cycle.plan.schemes.rescheduling import reschedule
 from evaluation.cycle.plan.schemes.shipped import usual_preset
+from evaluation.cycle.plan.stages import known_stages
 from evaluation.cycle.plan.states import IN_FORCE, PlanState, Stage
 from evaluation.cycle.plan.subjects import applying
 from evaluation.cycle.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, CREATE, EDIT, PUBLISH, RECORD_APPROVAL
-from evaluation.cycle.plan.validation import possible_stages, stages_of
+from evaluation.cycle.plan.validation import possible_stages
 from evaluation.cycle.plan.views.common import page_for
 from evaluation.cycle.plan.views.deputies import choose_subjects
 from evaluation.cycle.plan.views.grading_page import KEYS, GradingPage
@@ -145,9 +147,9 @@ def edit_schedule(request: MemberRequest, code: str) -> HttpResponse:
     page = page_for(request, code, EDIT)
     plan = page.plan
     items = "\n".join(item.text for item in plan.content_items.all())
-    stages = stages_of(page.rules, plan.process)
+    stages = [stage.key for stage in stages_under(page.rules, plan.process)]
     days = {stage: span for stage, span in schedule_of(plan).items() if stage in stages}
-    moved = {} if "keep" in request.GET else reschedule(days, timezone.localdate())
+    moved = {} if "keep" in request.GET else reschedule(days, timezone.localdate(), plan.process)
     form = DetailsForm(
         posted(request),
         schedule={**days, **moved},
@@ -257,7 +259,7 @@ def amend_plan(request: MemberRequest, code: str) -> HttpResponse:
     form = AmendForm(
         posted(request),
         schedule=schedule_of(plan),
-        stages=[stage for stage in Stage if stage in possible],
+        stages=[stage for stage in known_stages(plan.process) if stage in possible],
         parameters=plan.parameters,
         keys=applying(AMENDED, plan.subjects),
         initial={"lock_version": plan.lock_version},

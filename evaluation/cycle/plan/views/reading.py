@@ -59,10 +59,7 @@ def export_rules(request: MemberRequest, code: str) -> HttpResponse:
         [_("Content item %(number)s") % {"number": number}, item.text, str(item.source.label), item.basis, None, None]
         for number, item in enumerate(page.items, 1)
     ]
-    rows += [
-        [str(days.stage.label), None, str(days.source.label), days.basis, days.first, days.last]
-        for days in page.schedule
-    ]
+    rows += [[days.title, None, str(days.source.label), days.basis, days.first, days.last] for days in page.schedule]
     return as_excel(page.plan.title, heading, rows)
 
 

@@ -24,7 +24,7 @@ from evaluation.cycle.plan.actions import editing
 from evaluation.cycle.plan.forms.drawing_up import ScheduleForm
 from evaluation.cycle.plan.forms.paper_stages import PaperStagesForm
 from evaluation.cycle.plan.presenters.later_steps import page_of_step
-from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.transitions import RECORD_PAPER_STAGES
 from evaluation.cycle.plan.views.common import page_for, plans_for
 
@@ -39,13 +39,17 @@ WIDE = 7  # label every month if the timeline has at most this many
 class StageLine:
     """One stage; `x` and `width` are per cent of the line of time."""
 
-    stage: Stage
+    stage: str
     fields: tuple[BoundField, BoundField]
     words: str
     warning: str
     moved: bool
     x: float = 0
     width: float = 0
+
+    @property
+    def title(self) -> str:
+        return stage_title(self.stage)
 
 
 class ScheduleTable:

@@ -30,7 +30,7 @@ from evaluation.cycle.opinion.transitions import ADD, ARRANGE, RELEASE, REWORD
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import listed_in, rules_of
 from evaluation.cycle.plan.sheets.forms import Sheet, faults_shown_at
-from evaluation.cycle.plan.states import OPTIONAL
+from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.result.raised.comments import add_comments, takes_comments
 from evaluation.cycle.result.raised.gathering import BALLOT, SOURCES, Raised, RaisedState, everything_raised
 from evaluation.cycle.result.raised.rows import IN_THE_HALL, OpinionSheetRow
@@ -71,7 +71,8 @@ class OpinionSheet(Sheet):
         self.collecting = list(collectable(by).filter(pk__in=own))
         self.read = set(read_by(by).filter(plan=plan).values_list("pk", flat=True))
         # where nothing is collected, fed back or rectified, nothing depends on the kind of a remark
-        self.asks_for_kinds = not plan.is_year or any(map(rules_of(plan).has, OPTIONAL))
+        using_kinds = (Stage.OPINIONS, Stage.FEEDBACK, Stage.RECTIFICATION)
+        self.asks_for_kinds = not plan.is_year or any(map(rules_of(plan).has, using_kinds))
         self.turns = turns_in_the_hall(self.deputies)
         self.only = next((about for about in self.deputies if about.code == request.GET.get("about")), None)
         self.stored = list(self._stored(by))

@@ -10,6 +10,8 @@ from evaluation.cycle.archive.keeping.final_step import FinalStep, FinalSteps, s
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import level_word, round_of
 from evaluation.cycle.plan.papers.registry import Entry, plan_papers
+from evaluation.cycle.plan.stages import flow_has
+from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.result.models import Result
 from evaluation.outcomes.appraisal.commending.queries import PAPER_KEY, commendation_of, commended, day_corrected
 from evaluation.outcomes.appraisal.models import Commendation
@@ -18,10 +20,16 @@ from evaluation.outcomes.points.queries import has_points
 from evaluation.work.duty.models import DutyYear
 
 
+def _commendation_in(plan: Plan) -> Commendation | None:
+    if not flow_has(plan, Stage.COMMENDATION):
+        return None
+    return commendation_of(plan.congress_id, plan.year, plan.term_id)
+
+
 @OUTSTANDING_DEPUTIES.register
 def choice_of(plan: Plan) -> Choice | None:
     """Return whom a meeting chose in the year of this plan, if anybody."""
-    commendation = commendation_of(plan.congress_id, plan.year, plan.term_id) if plan.is_year else None
+    commendation = _commendation_in(plan)
     mandates = commended(commendation) if commendation and commendation.decided_by else []
     if commendation is None or not mandates:
         return None
@@ -51,7 +59,7 @@ def choice_name(commendation: Commendation | None) -> str:
 
 @FINAL_STEPS.register
 def _final_notice(plan: Plan) -> FinalSteps:
-    commendation = commendation_of(plan.congress_id, plan.year, plan.term_id) if plan.is_year else None
+    commendation = _commendation_in(plan)
     return {PAPER_KEY: FinalStep(choice_name(commendation), was_downloaded)} if commendation else {}
 
 

@@ -15,9 +15,9 @@ from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.processes import stages_under
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Stage
-from evaluation.cycle.plan.validation import stages_of
 from evaluation.outcomes.figures.county import tables
 from evaluation.outcomes.figures.county.account import Account, OfficeRow, account_of, as_read_by
 from evaluation.outcomes.figures.county.adding import better_share
@@ -85,7 +85,11 @@ class SumPage:
     def own_plans(self) -> list[Plan]:
         """The plans of its own meetings that have a report of their own, for the office."""
         plans = self.account.own.plans if self.account.own and self.reader.role == Role.ORGANISER else ()
-        return [plan for plan in plans if Stage.REPORTING in stages_of(rules_of(plan), plan.process)]
+        return [
+            plan
+            for plan in plans
+            if any(stage.key == Stage.REPORTING for stage in stages_under(rules_of(plan), plan.process))
+        ]
 
     @property
     def headline(self) -> list[dict[str, object]]:

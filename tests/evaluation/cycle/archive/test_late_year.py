@@ -16,6 +16,7 @@ from evaluation.cycle.archive.models import Paper, Supplement
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.papers.minutes import meeting_summary
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, sign_off_item
 from evaluation.cycle.rectification.actions.lists import add_item
@@ -121,7 +122,7 @@ def test_the_year_is_not_late_while_deputies_may_still_object(poor, people, sign
     plan.schedule.update_or_create(stage="feedback", defaults={"starts_on": days_ago(21), "due_on": days_ago(19)})
     plan.schedule.update_or_create(stage="reporting", defaults={"starts_on": days_ago(1), "due_on": days_ago(0)})
     year = Year(plan, people.insider)
-    assert {stage["label"]: stage["state"] for stage in year.stages}[Stage.FEEDBACK.label] == "now"
+    assert {stage["label"]: stage["state"] for stage in year.stages}[stage_title(Stage.FEEDBACK)] == "now"
     year.next_deadline = (days_ago(0) + timedelta(1), 1)
     assert year.next_day == days_ago(0)
     assert f'"state wait">{poor.grade}' in signed_in(people.insider).get(reverse("year_of", args=[plan.code])).text

@@ -158,7 +158,7 @@ def test_last_years_scheme_becomes_this_years_at_the_check(people):
 
 
 def test_a_shifted_day_is_worked_and_stays_in_its_year():
-    days = years_later({"meeting": (date(2026, 10, 2), date(2026, 12, 31))}, 2)["meeting"]
+    days = years_later({"meeting": (date(2026, 10, 2), date(2026, 12, 31))}, 2, "cycle")["meeting"]
     assert (is_working_day(days[0]), days[1]) == (True, date(2028, 12, 29))
 
 
@@ -172,12 +172,12 @@ def test_a_shifted_day_is_worked_and_stays_in_its_year():
     ],
 )
 def test_whole_months_stay_whole_and_no_day_leaves_its_month(days, moved):
-    assert years_later({"meeting": days}, 1) == {"meeting": moved}
+    assert years_later({"meeting": days}, 1, "cycle") == {"meeting": moved}
 
 
 def test_a_shifted_stage_does_not_end_before_the_whole_month_that_it_follows():
     last = date(2027, 9, 30)
-    moved = years_later({"meeting": (date(2027, 9, 1), last), "rectification": (date(2027, 9, 15), last)}, 1)
+    moved = years_later({"meeting": (date(2027, 9, 1), last), "rectification": (date(2027, 9, 15), last)}, 1, "cycle")
     assert moved["rectification"] == (date(2028, 9, 15), date(2028, 9, 30))
 
 

@@ -36,12 +36,11 @@ def test_a_plan_is_published_once(plan: Plan, people: People) -> None:
 def test_lengths_and_days_of_a_plan_may_reach_their_limits(draft, past):
     rules, day = Rules.of(draft.parameters), date(2026, 11, 20)
     early = day - timedelta(past)
-    stages = [Stage.DRAFTING, Stage.MEETING]
     errors = [
         validation.rule_errors(replace(rules, scale=(*rules.scale, "好" * (20 + past)))),
         validation._other_errors(replace(rules, word_limit=2000, word_minimum=2000 + past)),
         validation._items(["履" * (200 + past)]),
-        validation._order({Stage.MEETING: (day, early)}, stages),
-        validation._order({Stage.DRAFTING: (day, day), Stage.MEETING: (early, early)}, stages),
+        validation._order({Stage.MEETING: (day, early)}, "cycle"),
+        validation._order({Stage.DRAFTING: (day, day), Stage.MEETING: (early, early)}, "cycle"),
     ]
     assert [len(each) for each in errors] == [past > 0] * 5

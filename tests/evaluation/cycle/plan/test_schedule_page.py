@@ -14,7 +14,8 @@ from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import schedule_of
-from evaluation.cycle.plan.schemes.rescheduling import FOLLOWS, around, reschedule
+from evaluation.cycle.plan.schemes.rescheduling import around, reschedule
+from evaluation.cycle.plan.stages import dated_after
 from evaluation.cycle.plan.states import Stage
 from tests.evaluation.cycle.plan.test_plan_pages import as_typed
 from tests.people import People
@@ -27,15 +28,15 @@ spans = st.tuples(st.integers(0, 300), st.integers(0, 60)).map(
 )
 
 
-@given(st.dictionaries(st.sampled_from(Stage.values), spans))
+@given(st.dictionaries(st.sampled_from(list(Stage)), spans))
 def test_new_days_keep_the_order_of_the_stages(schedule: dict[str, tuple[date, date]]) -> None:
-    moved = reschedule(schedule, TODAY)
+    moved = reschedule(schedule, TODAY, "cycle")
     over = {stage for stage, (_first, last) in schedule.items() if last < TODAY}
     assert moved.keys() >= over
     assert bool(moved) == bool(over)
     assert all(TODAY <= moved[stage][0] <= moved[stage][1] for stage in over)
     proposed = schedule | moved
-    for later, earlier in ((a, b) for a in proposed for b in FOLLOWS.get(a, ()) if b in proposed and moved):
+    for later, earlier in ((a, b) for a in proposed for b in dated_after(a, "cycle") if b in proposed and moved):
         assert proposed[earlier][0] <= proposed[later][0]
         assert proposed[earlier][1] <= proposed[later][1]
     if over == schedule.keys():
@@ -84,14 +85,14 @@ def test_who_is_proposed_is_ticked_with_the_reason(people: People, signed_in: Si
 
 @pytest.mark.parametrize("left", [-1, 0, 1])
 def test_a_stage_is_not_over_on_its_last_day(left):
-    assert bool(reschedule({"drafting": (TODAY - timedelta(9), TODAY + timedelta(left))}, TODAY)) is (left < 0)
+    assert bool(reschedule({"drafting": (TODAY - timedelta(9), TODAY + timedelta(left))}, TODAY, "cycle")) is (left < 0)
 
 
 @pytest.mark.parametrize("day", [1, 9, 10, 11])
 def test_a_meeting_that_is_moved_leaves_time_before_and_after_it(people: People, day: int) -> None:
     days = schedule_of(create_plan(congress=people.town, scheme="town", year=2026, by=people.insider))
     today = date(2026, 12, day)
-    proposed = {**days, **reschedule(days, today)}
+    proposed = {**days, **reschedule(days, today, "cycle")}
     assert (proposed[Stage.MEETING][0] - today).days >= 14
     assert (proposed[Stage.RECTIFICATION][1] - proposed[Stage.MEETING][1]).days >= 4
 
@@ -100,4 +101,4 @@ def test_a_meeting_that_is_moved_leaves_time_before_and_after_it(people: People,
 def test_no_day_is_proposed_before_the_deployment_that_a_text_states(meeting):
     usual = {"drafting": (date(2027, 4, 12), date(2027, 4, 29)), "meeting": (date(2027, 5, 6), date(2027, 5, 31))}
     stated = {"deployment": (date(2027, 7, 30),) * 2, **meeting}
-    assert around(usual, stated, date(2027, 1, 4))["drafting"] == (date(2027, 7, 30),) * 2
+    assert around(usual, stated, date(2027, 1, 4), "cycle")["drafting"] == (date(2027, 7, 30),) * 2

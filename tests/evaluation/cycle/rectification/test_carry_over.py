@@ -10,7 +10,7 @@ from django.utils import timezone
 from evaluation.base.roster.models import User
 from evaluation.cycle.archive.actions.storing import store_paper
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.plan.steps import write_steps
+from evaluation.cycle.plan.steps import done_on, write_steps
 from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items, close_list
 from evaluation.cycle.rectification.catalogue import rectification
 from evaluation.cycle.rectification.errors import (
@@ -32,7 +32,6 @@ from tests.evaluation.cycle.rectification.test_wording_in_papers import text_of
 from tests.factories import make_assessment, make_plan
 from tests.people import People, sign_in
 from workflows.deployment import deploy_some
-from workflows.overview.stage_days import done_on
 from workflows.overview.year import Year
 
 

@@ -13,6 +13,7 @@ from evaluation.cycle.plan.presenters.sources import days_with_source
 from evaluation.cycle.plan.queries import lacks_approval
 from evaluation.cycle.plan.recognition import recognise
 from evaluation.cycle.plan.recognition.clauses import has_quantity
+from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.states import Stage
 
 SCHEME = """青禾镇人大代表向选民述职活动的实施意见
@@ -68,7 +69,7 @@ def test_the_days_for_measures_count_from_where_the_scheme_says(people, since, p
 @pytest.mark.parametrize("limit", ["15个工作日", "15日", "三个月"])
 def test_days_that_had_to_be_counted_are_shown_as_an_estimate(people, limit):
     form = ConfirmForm(plan=drawn_up(people, who=f"会后{limit}内完成整改。"))
-    assert [line.label for line in form.days() if "推算" in line.words] == [str(Stage.RECTIFICATION.label)]
+    assert [line.label for line in form.days() if "推算" in line.words] == [stage_title(Stage.RECTIFICATION)]
 
 
 def test_days_that_are_only_proposed_are_shown_as_such(people):
@@ -124,7 +125,7 @@ def test_a_time_that_no_row_of_dates_took_is_shown(people, before, sentence, sta
 
 def test_a_proposal_among_the_schemes_own_days_is_open(people):
     form = ConfirmForm(plan=drawn_up(people))
-    assert [line.label for line in form.days() if line.unclear] == [str(Stage(stage).label) for stage in form.offered]
+    assert [line.label for line in form.days() if line.unclear] == [stage_title(stage) for stage in form.offered]
     text = "代表述职办法\n每年安排三分之一的代表述职。述职报告不超过2000字。由选民代表测评，分满意、基本满意、不满意。"
     undated = read_plan(congress=people.town, text=text, year=2027, by=people.insider)
     assert [line.label for line in ConfirmForm(plan=undated).days() if line.unclear] == []

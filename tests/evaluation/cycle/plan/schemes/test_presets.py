@@ -76,7 +76,7 @@ def test_days_and_items_that_the_office_changes_become_its_own(draft: Plan, peop
     items = [item.text for item in draft.content_items.all()]
     days = {**schedule_of(draft), "meeting": (date(2026, 11, 25), date(2026, 11, 26))}
     edit_plan(plan=draft, lock_version=0, content_items=[*items[:7], "其他"], schedule=days, by=people.insider)
-    found = {entry.stage.value: entry for entry in days_with_source(draft)}
+    found = {entry.stage: entry for entry in days_with_source(draft)}
     assert (found["drafting"].source, found["drafting"].basis) == (Source.SCHEME, "方案四（一）4")
     assert found["meeting"].source == Source.LOCAL
     assert [item.source for item in items_with_source(draft)] == [Source.SCHEME] * 7 + [Source.LOCAL]

@@ -174,6 +174,8 @@ PUBLIC_URL: str = env("PUBLIC_URL", default="http://127.0.0.1:8000").rstrip("/")
 LISTENS_ON: str = env("LISTENS_ON", default="")
 # set for its second web server alone, which answers those phones
 PHONE_ACCESS_ADDRESS: str = env("DOOR_ADDRESS", default="")
+# set for its third alone, which answers cards by https: the port on which the second answers voters by http
+VOTERS_PORT: int = env.int("VOTERS_PORT", default=0)
 
 # Without EMAIL_URL no mail leaves, and people are listed for a call instead.
 MAIL_LEAVES = bool(env("EMAIL_URL", default=""))
@@ -193,6 +195,8 @@ BEHIND_PROXY: bool = env.bool("BEHIND_PROXY", default=False)  # yes where a prox
 if BEHIND_PROXY:
     MIDDLEWARE.insert(0, "config.web.middleware.AddressBehindProxy")
 vars().update(security_settings(env, tls=TLS, behind_proxy=BEHIND_PROXY))
+if VOTERS_PORT:  # two ports share their cookies, and a page on http can neither read nor replace a secure one
+    SESSION_COOKIE_NAME, CSRF_COOKIE_NAME = "sessionid_https", "csrftoken_https"
 OIDC_RP_CLIENT_ID: str = env("OIDC_CLIENT_ID", default="")  # given by the city's directory of people, if there is one
 OIDC_USERNAME_CLAIM: str = env("OIDC_USERNAME_CLAIM", default="preferred_username")
 vars().update(directory_settings(env))

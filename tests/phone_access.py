@@ -23,7 +23,18 @@ def open_phone_access(purpose=phone_access.Purpose.POSTERS, days=0, address=LAPT
     phone_access.add_opening(phone_access.Opening.here(address, purpose, timezone.localdate() + timedelta(days=days)))
 
 
+class _ByHttps(Client):
+    def generic(self, *arguments, **options):
+        return super().generic(*arguments, **options | {"secure": True})
+
+
 def a_phone():
+    """Return a phone that uses https, as the holder of a card does."""
+    return _ByHttps(REMOTE_ADDR=PHONE)
+
+
+def a_voters_phone():
+    """Return a phone that uses http, as every printed code tells it to."""
     return Client(REMOTE_ADDR=PHONE)
 
 

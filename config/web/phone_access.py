@@ -1,4 +1,8 @@
-"""Decides what phones may open: the listed pages without sign-in, ballots, and the work of card holders."""
+"""Decides what phones may open: the listed pages without sign-in, ballots, and the work of card holders.
+
+Over http nobody is signed in, and no page that needs a card is answered. PINs, key cards and paper ballots are all
+entered behind the sign-in, so they cross the network by https alone.
+"""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -10,6 +14,7 @@ from django.contrib.auth import logout
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
+from django.utils.cache import add_never_cache_headers
 
 from evaluation.base.core.installation import phone_access
 from evaluation.base.roster.middleware import BY_LINK
@@ -43,6 +48,9 @@ AT_THE_COMPUTER: Final = frozenset(
     }
 )
 
+# A cookie without a secret, which http can read: this browser has signed in by https, so it knows the warning.
+KNOWS_HTTPS: Final = "knows_https"
+
 
 class PhoneAccess:
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
@@ -58,7 +66,12 @@ class PhoneAccess:
             with suppress(OSError):  # the disk may be full
                 phone_access.marker(phone_access.REACHED).touch()
                 self._was_reached = True
-        return self.get_response(request)
+        if not request.is_secure():
+            request.COOKIES.pop(settings.SESSION_COOKIE_NAME, None)
+        response = self.get_response(request)
+        if settings.VOTERS_PORT and settings.SESSION_COOKIE_NAME in response.cookies:
+            response.set_cookie(KNOWS_HTTPS, "yes", httponly=True, samesite="Lax")
+        return response
 
     def process_view(
         self, request: HttpRequest, view: Callable[..., HttpResponse], _args: tuple[Any, ...], _kwargs: dict[str, Any]
@@ -70,9 +83,35 @@ class PhoneAccess:
             return redirect("enter")
         if request.path == reverse("sign_in"):
             return redirect(reverse("enter", query=request.GET))
-        if _may_pass(request, view):
-            return None
-        return render(request, "errors/at_the_computer.html", status=HTTPStatus.FORBIDDEN)
+        if not _may_pass(request, view):
+            return render(request, "errors/at_the_computer.html", status=HTTPStatus.FORBIDDEN)
+        if not request.is_secure() and _needs_card(request, view):
+            return _lead_to_https(request)
+        return None
+
+
+def _view_name(request: HttpRequest) -> str:
+    return request.resolver_match.view_name if request.resolver_match else ""
+
+
+def _needs_card(request: HttpRequest, view: Callable[..., HttpResponse]) -> bool:
+    """Return whether the page takes a card or needs one. An invitation does when the check-in desk scans it."""
+    name = _view_name(request)
+    is_desk = name == "arrive" and KNOWS_HTTPS in request.COOKIES
+    return getattr(view, "login_required", True) or name == "enter" or is_desk
+
+
+def _lead_to_https(request: HttpRequest) -> HttpResponse:
+    """Say how to pass the browser's warning, and link to the same page by https. A form that was sent is dropped."""
+    is_reading = request.method in {"GET", "HEAD"}
+    address = phone_access.https_origin(request) + (request.get_full_path() if is_reading else reverse("enter"))
+    if is_reading and KNOWS_HTTPS in request.COOKIES:
+        response: HttpResponse = redirect(address)  # browsers keep the card's secret, which stands behind the #
+    else:
+        status = HTTPStatus.OK if is_reading else HTTPStatus.FORBIDDEN
+        response = render(request, "roster/to_https.html", {"address": address}, status=status)
+    add_never_cache_headers(response)
+    return response
 
 
 def _came_by_card(request: HttpRequest) -> bool:
@@ -82,7 +121,7 @@ def _came_by_card(request: HttpRequest) -> bool:
 
 def _may_pass(request: HttpRequest, view: Callable[..., HttpResponse]) -> bool:
     """Behind the sign-in, each page's own guard then decides what the card's role may do."""
-    name = request.resolver_match.view_name if request.resolver_match else ""
+    name = _view_name(request)
     needs_sign_in = getattr(view, "login_required", True)
     is_open = name not in AT_THE_COMPUTER if needs_sign_in else name in WITHOUT_SIGN_IN
     return is_open and not any("password" in field for field in request.POST)

@@ -117,9 +117,8 @@ def set_text_size(request: HttpRequest) -> HttpResponse:
     chosen = request.POST.get("size", "")
     response = HttpResponseRedirect(safe_path(request, request.POST.get("next", "")))
     if chosen in sizes.SIZES:
-        response.set_cookie(
-            sizes.COOKIE, chosen, max_age=sizes.YEAR, samesite="Lax", httponly=True, secure=request.is_secure()
-        )
+        is_secure = request.is_secure() and not settings.VOTERS_PORT  # the ballot on http keeps the size
+        response.set_cookie(sizes.COOKIE, chosen, max_age=sizes.YEAR, samesite="Lax", httponly=True, secure=is_secure)
         _remember(request, large_text=chosen != sizes.SIZES[0])
     return response
 

@@ -49,6 +49,7 @@ def test_a_helper_signs_in_through_the_phone_access_of_a_meeting(desk, phone, pe
     monkeypatch.setattr(
         phone_access, "came_by_phone_access", lambda _request: True
     )  # a browser cannot choose its address
+    monkeypatch.setattr("config.web.phone_access._needs_card", lambda *_page: False)  # the live server has no https
     helper = phone().opens("/").sees("补发卡片")
     helper.opens(f"/enter/?next=/meetings/{meeting.code}/run/#{secret}").presses("登录").sees("签到")
     helper.opens(f"/meetings/{meeting.code}/desk/").sees("签到")

@@ -26,6 +26,8 @@ def opened_here_only(request: HttpRequest) -> bool:
 
 def printed_address(request: HttpRequest, path: str) -> str:
     """An absolute URL for other devices: 127.0.0.1 is replaced with this computer's network address."""
+    if settings.VOTERS_PORT:  # whoever prints has come by card, but whoever scans must meet no warning
+        return phone_access.origin_at(settings.PHONE_ACCESS_ADDRESS, settings.VOTERS_PORT) + path
     address = request.build_absolute_uri(path)
     if not opened_here_only(request):
         return address

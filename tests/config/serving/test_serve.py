@@ -33,6 +33,7 @@ from config.serving.markers import running_address
 from config.serving.programs import Web
 from config.serving.supervisor import Process, Supervisor
 from evaluation.base.core.installation import phone_access
+from evaluation.base.core.installation.ports import https_port
 from evaluation.base.core.installation.self_signing import make_hall_certificate
 from evaluation.base.roster.models import Congress
 from tests.once import with_tables
@@ -215,8 +216,10 @@ def test_phone_access_opens_and_closes_while_the_site_goes_on(used_data, sites, 
     assert [asks(port, path) for path in ("/help/", "/sign-in/")] == [(200, None), (302, "/enter/")]
     assert (used_data / "phone-has-connected").exists()
 
+    wait_until(lambda: answers(https_port(port), LAPTOP))
     make_hall_certificate([LAPTOP])
     wait_until(lambda: not (used_data / "phone-has-connected").exists() and answers(port, LAPTOP))
+    wait_until(lambda: not answers(https_port(port), LAPTOP))
     assert asks(port, "/help/", https=True) == (200, None)
     assert serves(port), "this computer stays on http"
 
@@ -245,6 +248,25 @@ def test_phones_vote_and_their_access_closes_with_the_meeting(used_data, sites, 
     assert (len(voters), bool(book)) == (clerk.VOTERS, True)
     wait_until(lambda: not answers(port, LAPTOP))
     assert not (used_data / "open-to-phones").exists()
+
+
+@ON_THE_NETWORK
+def test_cards_get_https_on_a_second_port_by_itself_and_voters_do_not_wait_for_it(used_data, sites, settings):
+    port, refusal = free_port(), used_data / "phones-refused"
+    open_until_tomorrow(used_data, settings)
+    (certificate := used_data / "certificate-for-cards" / "hall.pem").parent.mkdir()
+    certificate.write_bytes(bytes(range(256)))
+    with socket.create_server((LAPTOP, https_port(port))):
+        sites.append(site := Site(used_data, port, PHONE_HOST=LAPTOP))
+        wait_until(lambda: refusal.exists() and answers(port, LAPTOP))
+        assert asks(port, "/help/") == (200, None)
+    wait_until(lambda: not refusal.exists() and answers(https_port(port), LAPTOP))
+    assert asks(port, "/") == (200, None), "the page that leads to https"
+    assert asks(https_port(port), "/", https=True) == (302, "/sign-in/?next=%2F")
+    assert not (used_data / "hall.pem").exists()
+    site.process.send_signal(signal.SIGINT)
+    assert site.rest().count("cannot sign in by card") == 1
+    assert not answers(https_port(port), LAPTOP)
 
 
 def test_a_port_that_is_taken_for_phones_leaves_the_site_on_this_computer(used_data, sites, settings):

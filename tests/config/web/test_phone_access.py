@@ -11,8 +11,10 @@ from django.utils import timezone
 
 from evaluation.administration.account.signing_in import PASSWORD_AT
 from evaluation.base.core.installation import phone_access
+from evaluation.cycle.meeting.models import Meeting
+from tests.factories import make_plan
 from tests.people import PASSWORD
-from tests.phone_access import LAPTOP, a_phone, as_a_laptop, open_phone_access, with_card
+from tests.phone_access import LAPTOP, a_phone, a_voters_phone, as_a_laptop, open_phone_access, with_card
 
 urlpatterns = [
     path("new/", login_not_required(lambda _request: HttpResponse("new")), name="nobody_thought_of_it"),
@@ -99,3 +101,33 @@ def test_links_in_messages_lead_to_open_phone_access(settings):
     assert phone_access.public_url() == f"http://{LAPTOP}:8200"
     settings.PUBLIC_URL = "https://rd.example.org"
     assert phone_access.public_url() == "https://rd.example.org"
+
+
+def test_a_page_for_cards_leads_to_its_https_address_and_says_how_to_get_there():
+    open_phone_access()
+    page = a_voters_phone().get("/enter/?next=/todos/", SERVER_PORT="8000", headers={"host": "testserver"})
+    assert f'href="https://{LAPTOP}:8443/enter/?next=/todos/"' in page.text
+    assert all(words in page.text for words in ("微信", "“高级”", "to_https"))
+
+
+def test_a_missing_page_shows_nobody_as_signed_in_over_http(people):
+    open_phone_access()
+    phone = a_voters_phone()
+    phone.cookies = with_card(people.deputy, people.insider).cookies
+    assert not phone.get("/no-such-page/").wsgi_request.user.is_authenticated
+
+
+def test_a_phone_that_has_signed_in_goes_straight_to_https_also_from_an_invitation(people, settings):
+    open_phone_access()
+    meeting = Meeting.objects.create(plan=make_plan(people.town), title="述职评议会", starts_at=timezone.now())
+    invitation = reverse("arrive", args=[meeting.attendees.create(name="钱小满").code])
+    settings.VOTERS_PORT = 80
+    cookies = with_card(people.colleague, people.insider).cookies
+    settings.VOTERS_PORT = 0
+    phone = a_voters_phone()
+    assert "钱小满" in phone.get(invitation).text
+    phone.cookies = cookies
+    assert [phone.get(page).url for page in ("/", invitation)] == [
+        f"https://{LAPTOP}:523{page}" for page in ("/", invitation)
+    ]
+    assert phone.get("/help/").status_code == 200

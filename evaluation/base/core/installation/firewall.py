@@ -9,6 +9,8 @@ import os
 import sys
 from typing import Final
 
+from evaluation.base.core.installation.ports import https_port
+
 _STARTED: Final = 32  # ShellExecute returns more than this if it started the program
 _HIDDEN: Final = 0  # SW_HIDE
 
@@ -18,14 +20,16 @@ def can_set_rule() -> bool:
 
 
 def set_rule(port: int) -> bool:
-    """Allow the port through the firewall. Return whether an administrator accepted the prompt on this computer."""
+    """Allow the site's port and its https port. Return whether an administrator accepted the prompt."""
     system = os.environ.get("SYSTEMROOT", "C:\\Windows") + "\\System32"
     # In a virtual environment, `sys.executable` is only a launcher.
     program = getattr(sys, "_base_executable", sys.executable)
     firewall = f'"{system}\\netsh.exe" advfirewall firewall'
     delete = f'{firewall} delete rule name=all dir=in program="{program}"'
     add = f'{firewall} add rule name=duty-evaluation dir=in action=allow program="{program}"'
-    add += f" protocol=tcp localport={port} profile=any"  # Windows treats a hall's network as public
-    shell = ctypes.windll.shell32  # type: ignore[attr-defined]
-    answer = shell.ShellExecuteW(None, "runas", f"{system}\\cmd.exe", f'/d /s /c "{delete} & {add}"', None, _HIDDEN)
+    add += f" protocol=tcp localport={port},{https_port(port)} profile=any"  # Windows treats a hall's network as public
+    windows = ctypes.windll  # type: ignore[attr-defined]
+    browser = ctypes.c_void_p(windows.user32.GetForegroundWindow())  # without a window the prompt may stay behind
+    commands = f'/d /s /c "{delete} & {add}"'
+    answer = windows.shell32.ShellExecuteW(browser, "runas", f"{system}\\cmd.exe", commands, None, _HIDDEN)
     return bool(answer > _STARTED)

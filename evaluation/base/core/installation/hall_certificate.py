@@ -11,13 +11,13 @@ def files() -> tuple[Path, Path]:
     return Path(settings.DATA_DIR) / "hall.pem", Path(settings.DATA_DIR) / "hall.key"
 
 
-def is_usable() -> bool:
-    """Return whether the certificate and its key can be loaded.
+def is_usable(folder: Path | None = None) -> bool:
+    """Return whether the certificate and its key can be loaded, from the data folder or another one.
 
     A certificate that has expired or names another address is still used: browsers warn either way, and the printed
     slips stay valid.
     """
-    certificate, key = files()
+    certificate, key = (folder / file.name if folder else file for file in files())
     if not certificate.exists():
         return False
     try:

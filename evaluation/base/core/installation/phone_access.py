@@ -3,6 +3,9 @@
 The file `open-to-phones` lists the purposes for which the office has opened it. `open_now` works out from that
 list, the date and the current network whether it is open. `config/serving/phone_access.py` starts and stops the
 listener, and `config/web/phone_access.py` decides which requests it accepts.
+
+Voters use http on the site's port. Whatever needs a card or a PIN uses https on a second port. An office with a
+certificate of its own choosing uses https for everything, on the site's port.
 """
 
 import json
@@ -14,6 +17,7 @@ from dataclasses import asdict, dataclass
 from datetime import date
 from functools import lru_cache
 from pathlib import Path
+from threading import Lock
 from typing import Final
 from urllib.parse import urlsplit
 
@@ -26,12 +30,14 @@ from django.utils.translation import gettext_lazy as _
 from documents.portable import write_whole
 from evaluation.base.core.installation import hall_certificate
 from evaluation.base.core.installation.addresses import ANYWHERE, THIS_COMPUTER, in_url, is_own, own_addresses
+from evaluation.base.core.installation.ports import https_port
 from evaluation.base.core.installation.routers import router_of
 
 OPENINGS: Final = "open-to-phones"  # this and the next two are files in the data folder
 REFUSED: Final = "phones-refused"  # holds the address and port on which `serve` cannot listen
 REACHED: Final = "phone-has-connected"  # exists if a phone has connected since the listener started
 _NETWORK_SECONDS: Final = 5  # how long the result of a network check is cached
+_checking_network = Lock()  # requests that wait share one check, which on Windows starts two programs
 
 
 class Purpose(TextChoices):
@@ -100,7 +106,9 @@ def open_now() -> list[Opening]:
     If the computer is on two networks, only the network of the newest opening counts.
     """
     moment = int(time.monotonic() / _NETWORK_SECONDS)
-    here = [opening for opening in openings() if _is_on(opening.address, opening.router, moment)]
+    stored = openings()
+    with _checking_network:
+        here = [opening for opening in stored if _is_on(opening.address, opening.router, moment)]
     return [opening for opening in here if opening.address == here[-1].address]
 
 
@@ -130,12 +138,29 @@ def keep_openings(kept: Iterable[Opening]) -> None:
 
 
 def uses_https() -> bool:
-    """Return whether phones reach the site by https."""
+    """Return whether voters, too, reach the site by https."""
+    if settings.VOTERS_PORT:
+        return False
     return settings.TLS or (has_phone_access() and hall_certificate.is_usable())
 
 
+def has_second_port() -> bool:
+    """Return whether cards and PINs have a port of their own, because voters use http."""
+    return has_phone_access() and not uses_https()
+
+
+def voters_port(request: HttpRequest) -> int:
+    """Return the port for printed addresses, whichever listener got the request."""
+    return settings.VOTERS_PORT or int(request.get_port())
+
+
+def https_origin(request: HttpRequest) -> str:
+    """Return the origin at which the phone that sent this request can use a card."""
+    return f"https://{in_url(settings.PHONE_ACCESS_ADDRESS)}:{https_port(voters_port(request))}"
+
+
 def origin_at(address: str, port: int | str) -> str:
-    """Return the origin (scheme, host and port) at which phones reach the site on this address."""
+    """Return the origin (scheme, host and port) at which voters reach the site on this address."""
     return f"{'https' if uses_https() else 'http'}://{in_url(address)}:{port}"
 
 

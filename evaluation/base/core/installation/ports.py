@@ -1,4 +1,4 @@
-"""Reads the port that a laptop's site uses, and the previous port if the site had to change it."""
+"""The ports of a laptop's site: its own, the second one for https, and the previous one if it had to change."""
 
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -11,6 +11,7 @@ from django.utils import timezone
 PORT: Final = "port"  # this and the next are files in the data folder
 FORMER_PORT: Final = "former-port"
 PORTS: Final = range(1, 65536)
+_TO_HTTPS: Final = 443  # 8000 and 8443, as is usual
 _TOLD_FOR: Final = timedelta(days=14)
 
 
@@ -28,6 +29,11 @@ def read_port(file: Path) -> int | None:
     except OSError, ValueError:
         return None
     return port if port in PORTS else None
+
+
+def https_port(port: int) -> int:
+    """Return the second port of phone access. It follows from the first, so that a firewall's rule stays right."""
+    return port + _TO_HTTPS if port + _TO_HTTPS in PORTS else port - _TO_HTTPS
 
 
 def recent_port_change() -> PortChange | None:

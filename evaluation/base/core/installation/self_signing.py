@@ -1,7 +1,8 @@
-"""Creates the hall's self-signed certificate. It is a separate module so that `serve` need not load `cryptography`."""
+"""Creates self-signed certificates. It is a separate module so that `serve` seldom has to load `cryptography`."""
 
 import ipaddress
 from datetime import timedelta
+from pathlib import Path
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
@@ -16,8 +17,12 @@ DAYS = 90
 
 
 def make_hall_certificate(names: list[str]) -> None:
+    """Create the certificate with which the whole hall uses https."""
+    make_certificate(names, *hall_certificate.files())
+
+
+def make_certificate(names: list[str], certificate_file: Path, key_file: Path) -> None:
     """Create a certificate for these addresses or host names, replacing any earlier one."""
-    certificate_file, key_file = hall_certificate.files()
     key = ec.generate_private_key(ec.SECP256R1())
     write_whole(key_file, _key_bytes(key))
     write_whole(certificate_file, _certificate(key, names).public_bytes(serialization.Encoding.PEM))

@@ -118,6 +118,11 @@ class CloseTermForm(EndsTermForm):
 CARDS_LAST = timedelta(days=150)  # at least: a round of the autumn is rectified in the spring
 
 
+def usual_last_day_of_cards() -> date:
+    """Return the day until which new cards are proposed to be valid."""
+    return (timezone.localdate() + CARDS_LAST).replace(month=12, day=31)
+
+
 class CardsForm(forms.Form):
     """For whom cards are printed, and until when they are valid."""
 
@@ -158,7 +163,7 @@ class CardsForm(forms.Form):
         group_field = self.fields["group"]
         assert isinstance(group_field, forms.ModelChoiceField)  # noqa: S101 - tells the type checker what stands above
         group_field.queryset = groups_visible_to(by)
-        self.fields["until"].initial = (timezone.localdate() + CARDS_LAST).replace(month=12, day=31)
+        self.fields["until"].initial = usual_last_day_of_cards()
 
     def clean_until(self) -> datetime:
         until = self.cleaned_data["until"]

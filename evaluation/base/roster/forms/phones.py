@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.fields import DayField
 from evaluation.base.core.installation.phone_access import Purpose, network_addresses, open_address
 
-LONGEST_OPENING = timedelta(days=366)
+LONGEST_OPENING = timedelta(days=731)  # cards that are made in autumn last until the end of next year
 
 
 class OpeningForm(forms.Form):
@@ -36,5 +36,5 @@ class OpeningForm(forms.Form):
         last_day: date = self.cleaned_data["last_day"]
         today = timezone.localdate()
         if not today <= last_day <= today + LONGEST_OPENING:
-            raise forms.ValidationError(_("Choose a day from today to a year ahead."))
+            raise forms.ValidationError(_("Choose a day from today to two years ahead."))
         return last_day

@@ -2,6 +2,7 @@
 
 `{% phones_notice %}` stands above QR codes, and leads to the page that opens phone access for them.
 `{% same_network %}` stands beside a printed code, and says so if only phones on the office's network can open it.
+`{% card_advice %}` stands on a sign-in card, and says how to pass the browser's warning.
 `{% phone_access_state %}` says why and until when it is open.
 `{% phone_access_options %}` offers certificate and firewall.
 """
@@ -15,6 +16,7 @@ from django.utils import timezone
 
 from documents.addresses import is_local_address
 from evaluation.base.core.installation import firewall, hall_certificate, phone_access
+from evaluation.base.core.installation.ports import https_port
 from evaluation.base.roster.requests import MemberRequest, phones_reach, printed_address
 from evaluation.base.roster.transitions import OPEN_TO_PHONES, SET_HALL_CERTIFICATE
 
@@ -36,26 +38,37 @@ def _for_forms(context: dict[str, Any]) -> dict[str, Any]:
 
 @register.inclusion_tag("roster/phones_notice.html", takes_context=True)
 def phones_notice(context: dict[str, Any], purpose: str, last_day: date | None = None) -> dict[str, Any]:
-    """`purpose` and `last_day` are proposed for the opening."""
+    """`last_day` is the day until which the codes are needed. It is proposed for the opening, with `purpose`."""
     request = context["request"]
+    needed_until = _day_to_come(last_day)
+    open_until = max((opening.last_day for opening in phone_access.open_now()), default=None)
     return {
         **_for_forms(context),
         **same_network(context),
         "lost": not phones_reach(request),
         "may_open": may_open_phone_access(request),
         "purpose": phone_access.Purpose(purpose).value,
-        "last_day": _proposed(last_day),
+        "last_day": needed_until.isoformat() if needed_until else "",
+        "needed_until": needed_until,
+        "open_until": open_until,
+        "ends_early": needed_until and open_until and open_until < needed_until,
     }
 
 
-def _proposed(last_day: date | None) -> str:
+def _day_to_come(last_day: date | None) -> date | None:
     day = timezone.localdate(last_day) if isinstance(last_day, datetime) else last_day
-    return day.isoformat() if day and day >= timezone.localdate() else ""
+    return day if day and day >= timezone.localdate() else None
 
 
 @register.inclusion_tag("roster/same_network.html", takes_context=True)
 def same_network(context: dict[str, Any]) -> dict[str, bool]:
     return {"is_local": is_local_address(printed_address(context["request"], "/"))}
+
+
+@register.inclusion_tag("roster/card_advice.html")
+def card_advice() -> dict[str, bool]:
+    """Browsers warn of a certificate that this computer has signed itself."""
+    return {"browser_warns": phone_access.has_second_port() or hall_certificate.is_usable()}
 
 
 @register.inclusion_tag("roster/phone_access_state.html", takes_context=True)
@@ -81,6 +94,12 @@ def phone_access_options(context: dict[str, Any]) -> dict[str, Any]:
     return {
         **_for_forms(context),
         "offers_firewall": firewall.can_set_rule(),
+        "ports": _ports(request),
         "offers_certificate": SET_HALL_CERTIFICATE.role_may(request.membership) and not settings.TLS,
         "has_certificate": hall_certificate.is_usable(),
     }
+
+
+def _ports(request: MemberRequest) -> dict[str, int]:
+    port = phone_access.voters_port(request)
+    return {"voters": port, "cards": https_port(port)} if phone_access.has_second_port() else {}

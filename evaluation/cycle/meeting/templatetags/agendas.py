@@ -4,6 +4,7 @@ from typing import Any
 
 from django import template
 
+from evaluation.base.core.installation import wake_lock
 from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.seats.holding import end_of
@@ -70,6 +71,12 @@ def shut_hall(context: template.Context, meeting: Meeting) -> dict[str, Any]:
     request = context["request"]
     is_offered = meeting.hall_address and is_shut(meeting) and allowed(request.membership, SET_HALL_ADDRESS, meeting)
     return {"is_shut": is_offered, "meeting": meeting, "request": request, "csrf_token": context.get("csrf_token")}
+
+
+@register.simple_tag
+def computer_may_sleep() -> bool:
+    """Tell whether the system has refused to keep the screen on during the vote."""
+    return wake_lock.was_refused()
 
 
 @register.simple_tag

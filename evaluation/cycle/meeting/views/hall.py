@@ -66,7 +66,7 @@ def open_hall(request: MemberRequest, code: str) -> HttpResponse:
     if phone_access.has_phone_access() and (address := address_for(meeting)):
         if not meeting.hall_address:
             prepare.set_hall_address(
-                meeting=meeting, address=phone_access.origin_at(address, request.get_port()), by=by
+                meeting=meeting, address=phone_access.origin_at(address, phone_access.voters_port(request)), by=by
             )
         opening = phone_access.Opening.here(address, phone_access.Purpose.MEETING, timezone.localdate(), meeting.code)
         open_to_phones(congress=by.congress, opening=opening, by=by)
@@ -102,7 +102,7 @@ def helper_card(request: MemberRequest, code: str) -> HttpResponse:
 
 
 def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
-    port = request.get_port()
+    port = phone_access.voters_port(request)
     if phone_access.has_phone_access():
         known = [phone_access.origin_at(address, port) for address in phone_access.network_addresses()]
     else:

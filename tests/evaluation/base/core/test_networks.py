@@ -2,7 +2,7 @@
 
 import ctypes
 import sys
-from unittest.mock import Mock
+from unittest.mock import ANY, Mock
 
 import pytest
 
@@ -35,19 +35,21 @@ def test_the_router_is_that_of_the_address_and_unknown_until_it_answers(monkeypa
 
 
 @pytest.mark.parametrize(("answer", "is_set"), [(42, True), (5, False)])
-def test_the_programs_firewall_rules_are_replaced_by_one_that_allows_its_port(monkeypatch, answer, is_set):
+def test_the_programs_firewall_rules_are_replaced_by_one_that_allows_its_ports(monkeypatch, answer, is_set):
     monkeypatch.setattr(ctypes, "windll", windll := Mock(), raising=False)
     monkeypatch.setattr(sys, "_base_executable", r"C:\张 三\python.exe")
     monkeypatch.setenv("SYSTEMROOT", r"C:\Windows")
     windll.shell32.ShellExecuteW.return_value = answer
+    windll.user32.GetForegroundWindow.return_value = 7
     assert firewall.set_rule(8000) is is_set
+    assert windll.shell32.ShellExecuteW.call_args.args[0].value == 7
     netsh = r'"C:\Windows\System32\netsh.exe" advfirewall firewall'
     windll.shell32.ShellExecuteW.assert_called_once_with(
-        None,
+        ANY,
         "runas",
         r"C:\Windows\System32\cmd.exe",
         rf'/d /s /c "{netsh} delete rule name=all dir=in program="C:\张 三\python.exe" & {netsh} add rule '
-        r'name=duty-evaluation dir=in action=allow program="C:\张 三\python.exe" protocol=tcp localport=8000 '
+        r'name=duty-evaluation dir=in action=allow program="C:\张 三\python.exe" protocol=tcp localport=8000,8443 '
         'profile=any"',
         None,
         0,

@@ -1,6 +1,6 @@
 """Codes on paper lead to this computer, also when the office opened the site as 127.0.0.1."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from django.conf import LazySettings
@@ -76,7 +76,7 @@ def test_the_home_page_says_why_and_until_when_phones_are_let_in(people, presses
 @pytest.mark.parametrize(
     "wrong", [{"last_day": "2020-01-01"}, {"last_day": "2099-01-01"}, {"address": "127.0.0.9"}, {"purpose": "meeting"}]
 )
-def test_an_opening_needs_an_own_address_and_a_day_within_a_year(presses, wrong):
+def test_an_opening_needs_an_own_address_and_a_day_within_two_years(presses, wrong):
     sent = {"purpose": "cards", "address": LAPTOP, "last_day": timezone.localdate()} | wrong
     assert (presses("open_to_phones", **sent).status_code, phone_access.openings()) == (422, [])
 
@@ -91,6 +91,50 @@ def test_the_end_of_the_stage_is_proposed(people, presses):
     assert form["last_day"].value() == today + timedelta(days=12)
 
 
+@pytest.mark.slow
+def test_access_for_cards_is_proposed_for_as_long_as_they_are_valid(people, presses):
+    clerk, today = sign_in(people.insider), timezone.localdate()
+
+    def proposed(**query):
+        return clerk.get(reverse("open_to_phones"), query).context["form"]["last_day"].value()
+
+    usual = clerk.get(reverse("make_personal_links")).context["form"]["until"].initial
+    assert [proposed(purpose="cards"), proposed(purpose="stations")] == [usual, usual]
+    open_phone_access()
+    with_card(people.deputy, people.insider)
+    assert proposed(purpose="cards") == today + timedelta(days=1)
+    longest = date(today.year + 1, 12, 31)
+    assert presses("open_to_phones", purpose="cards", address=LAPTOP, last_day=longest).status_code == 302
+    assert proposed(purpose="cards", last_day=today) == longest, "an earlier opening is not cut short"
+    assert proposed(purpose="posters", last_day="2027-02-31") == today + timedelta(days=30)
+
+
+@pytest.mark.slow
+def test_a_page_with_codes_says_that_access_ends_before_they_do(people, presses):
+    clerk, page, warning = sign_in(people.insider), reverse("make_personal_links"), "手机访问将提前关闭"
+    open_phone_access()
+    shown = clerk.get(page, headers={"host": "localhost"})
+    needed_until = shown.context["form"]["until"].initial
+    assert warning in shown.text
+    assert f"last_day={needed_until}" in shown.text
+    presses("open_to_phones", purpose="cards", address=LAPTOP, last_day=needed_until)
+    assert warning not in clerk.get(page, headers={"host": "localhost"}).text
+
+
+def test_a_card_says_how_to_pass_the_warning_only_where_there_is_one(settings, monkeypatch, tmp_path):
+    advice = Template("{% load phones %}{% card_advice %}")
+    assert not advice.render(Context()).strip()
+    as_a_laptop(settings, monkeypatch, tmp_path)
+    assert all(words in advice.render(Context()) for words in ("微信", "“高级”"))
+
+
+def test_what_is_printed_from_a_phone_with_a_card_leads_voters_to_http(settings, monkeypatch, tmp_path):
+    as_a_laptop(settings, monkeypatch, tmp_path)
+    settings.ALLOWED_HOSTS, settings.TLS, settings.VOTERS_PORT = ["*"], True, 8000
+    request = RequestFactory(headers={"host": f"{LAPTOP}:8443"}).get("/", secure=True)
+    assert printed_address(request, "/look-up/") == f"http://{LAPTOP}:8000/look-up/"
+
+
 def test_printed_codes_follow_phone_access_and_its_certificate(presses, settings):
     settings.ALLOWED_HOSTS = ["*"]
     here = RequestFactory(headers={"host": "127.0.0.1:8200"}).get("/")
@@ -103,7 +147,7 @@ def test_printed_codes_follow_phone_access_and_its_certificate(presses, settings
 @pytest.mark.slow
 def test_the_firewall_is_offered_on_windows_alone(people, presses, monkeypatch):
     clerk, page = sign_in(people.insider), reverse("open_to_phones")
-    assert "防火墙" not in clerk.get(page).text
+    assert "设置防火墙放行" not in clerk.get(page).text
     monkeypatch.setattr(firewall, "can_set_rule", lambda: True)
     monkeypatch.setattr(firewall, "set_rule", lambda _port: False)
     assert "设置防火墙放行" in clerk.get(page).text

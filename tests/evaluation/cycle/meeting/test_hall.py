@@ -16,7 +16,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.base.core.installation import addresses, phone_access
+from evaluation.base.core.installation import addresses, phone_access, wake_lock
 from evaluation.base.core.installation.addresses import own_addresses
 from evaluation.cycle.meeting.actions.prepare import cancel_meeting
 from evaluation.cycle.meeting.models import Meeting
@@ -178,3 +178,12 @@ def test_an_address_that_was_saved_for_the_other_kind_of_start_is_named(hall, pe
         is_other = (scheme == "https") != settings.TLS
         assert ["会场地址以http" in clerk.get(page).text for page in pages] == [is_other] * 3
         assert bool(address_errors(f"{scheme}://192.168.1.5:8000")) == is_other
+
+
+@pytest.mark.slow
+def test_the_run_sheet_says_that_the_screen_cannot_be_kept_on(hall, people, signed_in, settings, tmp_path, monkeypatch):
+    page, clerk = reverse("run_sheet", args=[hall().prepare().meeting.code]), signed_in(people.insider)
+    as_a_laptop(settings, monkeypatch, tmp_path)
+    for is_refused in (True, False):
+        wake_lock.note(is_refused=is_refused)
+        assert ("保持亮屏" in clerk.get(page).text) is is_refused

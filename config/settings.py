@@ -107,6 +107,7 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "evaluation.cycle.review.middleware.SubjectWords",
     "config.web.middleware.Refusals",
+    "config.web.sendings.Sendings",
     "evaluation.base.core.pages.per_page.middleware",
 ]
 CSRF_FAILURE_VIEW = "config.web.views.csrf_failure"

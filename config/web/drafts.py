@@ -4,9 +4,7 @@ import re
 from base64 import b64encode
 from dataclasses import dataclass
 from datetime import timedelta
-from http import HTTPStatus
 
-from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.utils.crypto import salted_hmac
 
@@ -14,8 +12,10 @@ from evaluation.administration.account import second_factor
 from evaluation.base.roster.middleware import activity_seconds
 from evaluation.base.roster.requests import DRAFT
 
-_LIFE = timedelta(days=7)  # as in draft_store.js
+LIFE = timedelta(days=7)  # as in draft_store.js
 _ID = re.compile(r"[a-z0-9]{1,32}(?= )")
+_SENT = re.compile(r"sent_draft_([a-z0-9]{1,32})")  # the name of a cookie that keep.js sets
+_RECEIPT = "saved_draft_"
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,20 +36,19 @@ def draft_account(request: HttpRequest | None) -> DraftAccount | None:
     return DraftAccount(b64encode(key).decode(), membership.pk, activity_seconds())
 
 
-def confirm_draft(request: HttpRequest, response: HttpResponse) -> None:
-    """Tell the browser that the view took the form, so that it drops the draft."""
+def sent_draft(request: HttpRequest) -> str:
+    """Return the id of the draft that the browser keeps of the posted form, or "" if it keeps none."""
     draft_id = _ID.match(request.POST.get(DRAFT, ""))
-    if not draft_id or response.status_code >= HTTPStatus.BAD_REQUEST or _has_error_message(request):
-        return
-    life = _LIFE if request.user.is_authenticated else None
-    response.set_cookie(f"saved_draft_{draft_id[0]}", "yes", life, samesite="Strict", secure=request.is_secure())
+    return draft_id[0] if draft_id else ""
 
 
-def _has_error_message(request: HttpRequest) -> bool:
-    """Return whether a refusal waits to be shown on the next page."""
-    waiting = messages.get_messages(request)
-    if getattr(waiting, "used", True):
-        return False
-    has_error = any(message.level == messages.ERROR for message in waiting)
-    waiting.used = False  # type: ignore[union-attr]  # Django's way to look without taking them
-    return has_error
+def unanswered_drafts(request: HttpRequest) -> list[str]:
+    """Return the ids of the drafts that the browser has sent, and for which it has no receipt."""
+    sent = (match[1] for match in map(_SENT.fullmatch, request.COOKIES) if match)
+    return [draft_id for draft_id in sent if f"{_RECEIPT}{draft_id}" not in request.COOKIES]
+
+
+def give_receipt(request: HttpRequest, response: HttpResponse, draft_id: str) -> None:
+    """Tell the browser that a view took the form, so that it drops the draft."""
+    life = LIFE if request.user.is_authenticated else None
+    response.set_cookie(f"{_RECEIPT}{draft_id}", "yes", life, samesite="Strict", secure=request.is_secure())

@@ -15,7 +15,6 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from config.ui.folds import unfold_errors
-from config.web.drafts import confirm_draft
 from documents.busy import DatabaseBusy, is_busy
 from documents.disk import DiskFull, is_disk_full
 from documents.errors import Refusal
@@ -97,13 +96,7 @@ class Refusals:
             return render(request, "errors/signed_out.html", {"typed": typed, "back": page_before(request)}, status=403)
         if request.method == "POST":
             unfold_errors(response)
-        if getattr(request, "_form_reached_view", False):
-            confirm_draft(request, response)
         return response
-
-    def process_view(self, request: HttpRequest, view: object, *_arguments: object) -> None:
-        """Note that no earlier middleware has turned the form away, to sign in or to give a password."""
-        vars(request)["_form_reached_view"] = request.method == "POST" and not getattr(view, "csrf_exempt", False)
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
         if isinstance(exception, DataError | OverflowError):

@@ -8,6 +8,9 @@ from typing import Any
 
 from django import forms
 
+SHEET_MARK = "sheet_token"
+"""The hidden field by which a sheet asks to be stored once even without scripts. See `config/web/sendings.py`."""
+
 
 def _new_token() -> str:
     return token_hex(16)

@@ -15,6 +15,7 @@ from urllib.parse import unquote
 from django import forms
 from django.core import signing
 from django.db import OperationalError
+from django.dispatch import Signal
 from django.http import HttpResponse, QueryDict
 from django.utils.datastructures import MultiValueDict
 from django.utils.html import format_html
@@ -36,6 +37,8 @@ if TYPE_CHECKING:
 
 _SALT = "documents.stale_pages"  # pages that are open during an upgrade bear it
 TOKEN = "page_token"  # noqa: S105 - the name of a hidden field
+form_saved = Signal()
+"""Sent with `request` when the action of a form has run, before the lock and its transaction end."""
 
 
 class EditConflict(Refusal):
@@ -73,6 +76,7 @@ class _Page(NamedTuple):
 class _Sent:
     """A form that came with a token. `page` holds what is stored; it is None if that could not be compared."""
 
+    as_sent: QueryDict  # before anything was merged into it
     lock: SaveLock = field(default_factory=SaveLock)
     page: _Page | None = None
     conflicts: dict[str, str] = field(default_factory=dict)
@@ -149,6 +153,12 @@ def is_merged(request: HttpRequest) -> bool:
     return bool(sent and sent.page)
 
 
+def as_sent(request: HttpRequest) -> QueryDict:
+    """Return the form's fields as the browser sent them, without the stored values that were merged in."""
+    sent = _sent(request)
+    return sent.as_sent if sent else request.POST
+
+
 def unlock(request: HttpRequest) -> None:
     """Let other saves go on. Call it before a page is drawn that saves nothing more."""
     if sent := _sent(request):
@@ -180,6 +190,7 @@ def saving(request: HttpRequest) -> Iterator[None]:
                 yield
                 raise PageGone
         yield
+        form_saved.send(None, request=request)
     except OperationalError as error:
         if is_busy(error):
             raise DatabaseBusy from error
@@ -208,7 +219,7 @@ class MergeStalePages:
             return None
         if searched := redirect_search(request):
             return searched
-        sent = vars(request)["_sent_form"] = _Sent()
+        sent = vars(request)["_sent_form"] = _Sent(request.POST)
         if not (page := _Page.of(request.POST)):  # such as one signed with a former key: the form comes back without
             request.POST, sent.conflicts = cast("Any", request.POST.copy()), {"": ""}
             return None

@@ -1,5 +1,6 @@
 """What somebody has typed is there again after a broken connection, and gone once it has arrived."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -184,3 +185,53 @@ def test_saving_the_sheet_of_reports_first_reads_a_file_that_was_chosen(people, 
     assert [each.name for each in ReportBatch.objects.get().files.all()] == ["唐小溪.docx"]
     assert not report.versions.exists()
     assert clerk.looks().page.get_by_label("唐小溪 实际日期").input_value() == "3月4日"
+
+
+def _saves_a_new_row(clerk, press):
+    clerk.opens("/notes/").writes("第5行 代表", "闻书远").writes("第5行 内容", "路灯不亮")
+    press(clerk.page.locator("main .primary"))
+
+
+def _is_without_draft(clerk):
+    clerk.opens("/notes/")
+    return (clerk.page.get_by_label("第5行 内容").input_value(), clerk.page.evaluate("localStorage.length")) == ("", 0)
+
+
+def test_a_double_click_leaves_no_draft(people, sheet, desk):
+    clerk = desk(people.insider)
+    with clerk.page.expect_response(lambda answer: answer.request.method == "POST"):
+        _saves_a_new_row(clerk, lambda save: save.evaluate("(button) => { button.click(); button.click(); }"))
+    clerk.page.get_by_text("已保存").wait_for()
+    assert _is_without_draft(clerk)
+    assert len(saved(sheet)) == 1
+
+
+def test_a_save_whose_answer_is_lost_leaves_no_draft(people, sheet, desk):
+    clerk = desk(people.insider)
+
+    def loses_the_answer(route: Route) -> None:
+        if route.request.method == "GET":
+            route.continue_()
+            return
+        route.fetch(max_redirects=0)
+        clerk.page.context.clear_cookies(name=re.compile("saved_draft|messages"))  # they were part of the answer
+        route.abort("connectionreset")
+
+    clerk.page.route("**/notes/", loses_the_answer)
+    _saves_a_new_row(clerk, lambda save: save.click())
+    clerk.page.wait_for_url("chrome-error://**")
+    clerk.faults.clear()  # the console tells of the line
+    assert _is_without_draft(clerk)
+    assert len(saved(sheet)) == 1
+
+
+def test_going_back_to_a_saved_form_leaves_no_draft(people, desk):
+    deputy = desk(people.deputy).opens("/suggestions/write/")
+    for name in ("title", "situation", "proposal"):
+        deputy.page.locator(f"[name={name}]").fill("关于修复柳湾村路灯的建议")
+    deputy.page.locator("main .primary").first.click()
+    deputy.page.wait_for_url(re.compile("/suggestions/(?!write)"))
+    deputy.page.go_back()
+    deputy.page.locator("[name=title]").click()
+    assert deputy.page.locator("[name=title]").input_value() == ""
+    assert deputy.opens("/help/").page.evaluate("localStorage.length") == 0

@@ -1,4 +1,4 @@
-// Keeps what is entered in any form as a draft, until the server confirms the save (config/web/drafts.py).
+// Keeps what is entered in any form as a draft, until the server confirms the save (config/web/sendings.py).
 // A draft has the hidden fields of the page on which it was typed, so the server takes it for that page, left open.
 //   data-no-draft     on a control or anything around it: nothing is kept
 //   data-draft="tab"  on a form: the draft ends with the tab
@@ -14,6 +14,7 @@
   const here = `${says.membership} ${address}`;
   const drafts = new Map(); // by form
   const due = new Set();
+  const sentForms = new Set(); // of an account, and with a draft
   const asLoaded = new WeakMap(); // the values of a form of which htmx draws parts anew: these then look unchanged
   const looked = new WeakSet();
   const passwords = new WeakSet(document.querySelectorAll("input[type=password]")); // one may be shown as text later
@@ -100,12 +101,15 @@
     return drafts.get(form);
   }
 
-  function keep(form, id = newId()) {
+  const valuesIn = ({ entries }) => JSON.stringify(Object.keys(entries).map((key) => [key, entries[key].value]));
+
+  // An id stands for one set of entries: a receipt drops no later ones, and the server stores the same ones once.
+  function keep(form, { keepsId } = {}) {
     const draft = draftOf(form);
-    const before = draft.id;
+    const [before, valuesBefore] = [draft.id, valuesIn(draft)];
     const isRedrawn = (key, control) => asLoaded.has(form) && (asLoaded.get(form).get(key) || "") !== (valueOf(control) || "");
     due.delete(form);
-    Object.assign(draft, { id, tab: tabName(), hidden: {}, days: {} });
+    Object.assign(draft, { tab: tabName(), hidden: {}, days: {} });
     for (const [key, control] of controlsOf(form)) {
       const entry = draft.entries[key];
       if (control.type === "hidden") draft.hidden[key] = control.value;
@@ -113,9 +117,10 @@
       else if (entry || isChanged(control) || isRedrawn(key, control)) draft.entries[key] = entryOf(control);
       else if (/^date/.test(control.type)) draft.days[key] = control.value; // tomorrow the page proposes another
     }
+    if (!before || (!keepsId && valuesIn(draft) !== valuesBefore)) draft.id = newId();
     if (says.posted === undefined) draft.firstKeys = Object.keys(draft.entries); // entered before any answer
     const isStored = Object.keys(draft.entries).length > 0 && store.write(draft);
-    if (isStored && before && before !== id) store.remove({ id: before });
+    if (isStored && before && before !== draft.id) store.remove({ id: before });
     if (isStored) form.dataset.kept = "yes"; // ui.js need not warn of it
     else delete form.dataset.kept;
     return isStored;
@@ -158,6 +163,10 @@
     const field = Object.assign(document.createElement("input"), { type: "hidden", name: "draft", value: `${id} ${typedAt}` });
     form.appendChild(field);
     setTimeout(() => field.remove());
+    if (!id || !says.membership) return;
+    sentForms.add(form);
+    // if the answer is lost, the next page brings the receipt
+    document.cookie = `sent_draft_${id}=yes; path=/; max-age=${7 * 24 * 60 * 60}; samesite=strict`;
   }, true);
 
   // -- restoring -----------------------------------------------------------------------------
@@ -271,18 +280,22 @@
     looked.add(form);
     drafts.set(form, draft);
     announce(form, putBack(form, toPutBack));
-    return keep(form, draft.id);
+    return keep(form, { keepsId: true });
   }
 
-  // the ids of the drafts that the server has taken
-  function takeReceipts() {
-    const names = document.cookie.match(/\bsaved_draft_\w+/g) || [];
+  // delete the cookies whose names begin so, and return the ids in their names
+  function takeCookies(start) {
+    const names = document.cookie.match(new RegExp(`\\b${start}\\w+`, "g")) || [];
     for (const name of names) document.cookie = `${name}=; path=/; max-age=0`;
-    return names.map((name) => name.slice("saved_draft_".length));
+    return names.map((name) => name.slice(start.length));
   }
+  const takeReceipts = () => takeCookies("saved_draft_"); // of the drafts that the server has taken
 
   function forget(ids) {
-    for (const id of ids) store.remove({ id });
+    for (const id of ids) {
+      store.remove({ id });
+      document.cookie = `sent_draft_${id}=; path=/; max-age=0`;
+    }
     for (const [form, draft] of Array.from(drafts).filter(([, { id }]) => ids.includes(id))) {
       drafts.delete(form);
       due.delete(form);
@@ -310,6 +323,7 @@
       asLoaded.set(form, new Map(Array.from(controlsOf(form), ([key, control]) => [key, valueOf(control)])));
     }
     const saved = takeReceipts();
+    if (says.membership) takeCookies("sent_draft_"); // this page has answered for them
     const [sent] = says.posted ? store.read({ id: says.posted }) : [];
     const goesOn = sent && goOn(sent, !saved.includes(sent.id));
     forget(saved.filter((id) => !goesOn || id !== sent.id));
@@ -326,8 +340,13 @@
     const boxes = postForms().flatMap((form) => Array.from(form.elements).filter(isBox));
     const touched = new Set(boxes.filter(isChanged).map((box) => box.name));
     for (const box of boxes) box.autocomplete = touched.has(box.name) ? "on" : "off";
+    // What was sent comes back only from its draft, and so not once it is saved.
+    for (const form of sentForms) for (const control of controlsOf(form).values()) control.setAttribute("autocomplete", "off");
   });
-  addEventListener("pageshow", ({ persisted }) => { if (persisted) forget(takeReceipts()); });
+  addEventListener("pageshow", ({ persisted }) => {
+    if (persisted) forget(takeReceipts());
+    if (persisted && sentForms.size && says.posted === undefined) location.reload();
+  });
   addEventListener("focus", () => forget(takeReceipts())); // a save that was answered with a file
 
   // a part of the page came anew: with a new form, or with controls that a restored choice asks for

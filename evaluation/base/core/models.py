@@ -141,6 +141,16 @@ class LastRun(models.Model):
         return f"{self.name} {self.at:%Y-%m-%d %H:%M}"
 
 
+class SavedForm(models.Model):
+    """A record that one sending of a form was saved, so that it is not saved again. See `config/web/sendings.py`."""
+
+    key = models.CharField(max_length=64, primary_key=True)  # a digest, which reveals neither person nor entries
+    at = models.DateTimeField(default=timezone.now, db_index=True)
+
+    def __str__(self) -> str:
+        return self.key
+
+
 class Notice(models.Model):
     """An in-app notification: one per user and announcement.
 

@@ -6,10 +6,11 @@ from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.template.loader import render_to_string
-from django.utils.html import conditional_escape
+from django.utils.html import conditional_escape, format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
+from documents.forms.sent_once import SHEET_MARK
 from evaluation.base.table_reader.common_columns import DAY, DEPUTY
 from evaluation.base.table_reader.layouts import NO, NUMBERING, YES
 from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, OwnTickCell, SubjectCell, TextCell
@@ -54,9 +55,9 @@ def table_of(sheet: Sheet) -> SafeString:
     blank = _row(sheet.row_class(sheet, f"new{_NUMBER}"), columns, new_row % _NUMBER) if sheet.blank_rows else ""
     facts: dict[str, object] = {"columns": columns, "rows": SafeString("\n".join(rows)), "blank": SafeString(blank)}
     facts["has_folded"] = any(column.is_folded for column in columns)
-    return SafeString(
-        render_to_string("plan/sheet_table.html", {**facts, **_KNOWN_WORDS, "may_repeat": sheet.row_class.may_repeat})
-    )
+    facts["may_repeat"] = sheet.row_class.may_repeat
+    table = render_to_string("plan/sheet_table.html", {**facts, **_KNOWN_WORDS})
+    return format_html('<input type="hidden" name="{}" value="yes">{}', SHEET_MARK, SafeString(table))
 
 
 def _column(sheet: Sheet, name: str, place: int) -> _Column:

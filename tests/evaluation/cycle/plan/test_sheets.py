@@ -86,3 +86,22 @@ def test_too_many_cells_save_nothing_and_the_refusal_names_the_limit(plan, tab):
     packed = json.dumps([["a", ""]] * 100_001)
     answer = tab.client.post("/notes/", {"day": "2025-12-04", cell(plan, 1, "text"): "义诊", "packed_cells": packed})
     assert (answer.status_code, "最多保存100000个单元格" in answer.text, saved(plan)) == (413, True, [])
+
+
+def test_a_sheet_that_is_sent_twice_is_stored_once(plan, tab):
+    tab.enter("new0-about", "闻书远").enter("new0-text", "义诊").enter(cell(plan, 2, "text"), "走访")
+    answers = [tab.press().response, tab.press().response]
+    assert [answer["Location"] for answer in answers] == ["/notes/", "/notes/"]
+    assert len(saved(plan)) == 2
+    assert "此前已经保存" in tab.reopened().text
+
+
+def test_the_same_row_on_a_page_that_was_opened_again_is_another_one(plan, tab):
+    for page in (tab, tab.reopened()):
+        page.enter("day", "2025-12-04").enter("new0-about", "闻书远").enter("new0-text", "义诊").press()
+    assert len(saved(plan)) == 2
+
+
+def test_a_refused_sheet_is_refused_again(plan, tab):
+    tab.enter(cell(plan, 1, "text"), "拒绝")
+    assert [tab.press().status, tab.press().status] == [422, 422]

@@ -63,9 +63,8 @@ def test_typed_rows_are_passed_on_unless_they_have_a_mark(about, filled):
 
 
 def test_a_row_that_is_stored_already_is_asked_about_once(filled):
-    sheet = filled((TANG, "路灯不亮", "问题"))
-    sheet.press()
-    asked = sheet.press()
+    filled((TANG, "路灯不亮", "问题")).press()
+    asked = filled((TANG, "路灯不亮", "问题")).press()
     assert ("已有相同的意见" in asked.text, Opinion.objects.count()) == (True, 1)
     asked.press()
     assert Opinion.objects.count() == 2

@@ -181,16 +181,14 @@ class ItemRow:
     responsible: Annotated[str, P("责任人", "who is responsible; may be empty")] = ""
     due_on: Annotated[date | None, P("完成时限", "completion deadline; may be empty")] = None
     progress: Annotated[str, P("整改情况", "action taken; may be empty")] = ""
-    state: Annotated[str, P("办理结果", "status (已销号, 整改中); may be empty")] = ""
+    state: Annotated[str, P("办理结果", "status (已办结, 整改中); may be empty")] = ""
     carried: Annotated[bool, P("上年遗留", "carried over from an earlier year")] = False
 
     @property
     def outcome(self) -> Annotated[str, P("办理结论", "status as a report words it (已办结, 正在整改); may be empty")]:
         if self.state == "整改中":
             return "正在整改" + (f"（完成时限{day_words(self.due_on)}）" if self.due_on else "")
-        return (
-            self.state.replace(DISPUTED, "办结后群众有异议").replace(CLOSED, "已办结").replace("申请销号", "已报请核实")
-        )
+        return self.state.replace(DISPUTED, "办结后群众有异议").replace("申请销号", "已报请核实")
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -263,7 +261,7 @@ class RectifyReport(OfItems, ByDeputy):
 
     @property
     def closed_count(self) -> Annotated[int, P("已办结数", "problems signed off")]:
-        return sum(1 for item in self.items if item.state in {CLOSED, COMPLETED})
+        return sum(1 for item in self.items if item.state == CLOSED)
 
     @property
     def open_count(self) -> Annotated[int, P("未办结数", "problems still open")]:
@@ -313,14 +311,13 @@ class RectifyLedger(OfRound):
 
     @property
     def closed_count(self) -> Annotated[int, P("已办结数", "problems signed off")]:
-        return sum(1 for item in self.items if item.state in {CLOSED, COMPLETED})
+        return sum(1 for item in self.items if item.state == CLOSED)
 
     @property
     def discontinued_count(self) -> Annotated[int, P("终止数", "problems discontinued because the mandate ended")]:
         return sum(1 for item in self.items if item.state == DISCONTINUED)
 
 
-CLOSED = "已销号"  # the state that counts as closed
-COMPLETED = "已完成"  # the same, where nobody signs off
-DISPUTED = "已销号，群众有异议"  # neither solved nor open
+CLOSED = "已办结"  # the state that counts as closed
+DISPUTED = "已办结，群众有异议"  # neither solved nor open
 DISCONTINUED = "终止整改"  # dropped, or the mandate ended: neither closed nor open

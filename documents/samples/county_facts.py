@@ -89,7 +89,7 @@ PROBLEMS = (
         responsible="周启明",
         due_on=date(2027, 1, 31),
         progress="6件建议均已建账，5件办结并逐件反馈",
-        state="已销号",
+        state="已办结",
         carried=True,
     ),
 )

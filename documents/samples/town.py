@@ -145,7 +145,7 @@ PROBLEMS = (
         responsible="苏晚亭",
         due_on=date(2027, 1, 31),
         progress="4件建议均已建账，3件办结并逐件反馈",
-        state="已销号",
+        state="已办结",
         carried=True,
     ),
 )

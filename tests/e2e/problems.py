@@ -72,7 +72,7 @@ def _photo(number: int) -> FilePayload:
 
 def signs_off_all(clerk: Visitor) -> None:
     """The lists stay open."""
-    clerk.opens(reverse("list_items")).presses("整改进展").chooses("状态", "已销号")
+    clerk.opens(reverse("list_items")).presses("整改进展").chooses("状态", "已办结")
     clerk.page.get_by_label("同时办结").uncheck()
     clerk.presses("保存").sees("进展已记录")
 

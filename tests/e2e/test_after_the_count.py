@@ -62,8 +62,8 @@ def test_a_streets_items_are_signed_off_and_two_disputes_settled_in_one_save(peo
     clerk, address = desk(by, first_visit=True), reverse("progress_sheet", args=[about.plan.code])
     effort = Effort(clerk)
     phone(by).opens(address).sees("还是老样子")
-    clerk.opens(address).chooses("状态", "已销号")
-    for problem, status, finding in ((ROAD, "已销号", "现场查看，已疏通"), (LAMPS, "继续整改", "属实")):
+    clerk.opens(address).chooses("状态", "已办结")
+    for problem, status, finding in ((ROAD, "已办结", "现场查看，已疏通"), (LAMPS, "继续整改", "属实")):
         row = clerk.page.locator("tbody").filter(has_text=problem)
         row.get_by_label("状态").fill(status)
         row.get_by_label("核实情况").fill(finding)

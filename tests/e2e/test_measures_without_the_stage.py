@@ -25,10 +25,10 @@ def test_the_stage_is_added_and_a_measure_ticked_in_six_clicks(people, desk, pho
     small.opens(reverse("measures_sheet", args=[plan.code]))
     clerk.looks().presses("保存").presses("登记整改进展", within=clerk.page.locator("main table").first)
     small.opens(reverse("progress_sheet", args=[plan.code]))
-    clerk.page.locator("tbody").filter(has_text=ROAD).get_by_label("已完成").check()
+    clerk.page.locator("tbody").filter(has_text=ROAD).get_by_label("已办结").check()
     clerk.looks().presses("保存").sees("进展已记录")
     assert effort.clicks == 6, effort  # one of them unfolds the reason
-    phone(people.deputy).opens(reverse("item", args=[Item.objects.get(problem=LAMPS).code])).presses("记为已完成")
+    phone(people.deputy).opens(reverse("item", args=[Item.objects.get(problem=LAMPS).code])).presses("记为已办结")
     assert list(Item.objects.filter(state="closed").values_list("problem", flat=True)) == [ROAD, LAMPS]
 
 
@@ -39,6 +39,6 @@ def test_earlier_measures_are_answered_for_from_the_home_page(people, desk, phon
     Item.objects.update(is_unconfirmed=True)
     phone(people.insider).opens(reverse("unconfirmed_sheet"))
     clerk = desk(people.insider).opens("/").presses("确认以往的整改措施")
-    clerk.page.locator("tbody").filter(has_text=ROAD).get_by_label("已完成").check()
+    clerk.page.locator("tbody").filter(has_text=ROAD).get_by_label("已办结").check()
     clerk.looks().presses("保存")
     assert list(Item.objects.values_list("state", "is_unconfirmed")) == [("closed", False), ("under_way", False)]

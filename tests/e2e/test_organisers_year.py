@@ -158,7 +158,7 @@ def reviews(clerk: Visitor, plan: Plan) -> None:
 
 
 def prepares_the_meeting(clerk: Visitor) -> None:
-    clerk.opens("/").sees("筹备会议").opens("/meetings/").presses("新建会议")
+    clerk.opens("/").sees("筹备会议").opens("/meetings/").presses("逐项筹备")
     clerk.writes("地点", "县人大会议室").presses("建立会议")
     clerk.presses("保存议程").sees("应到8人")
     clerk.presses("会场网络与地址").presses("返回会议")
@@ -261,7 +261,7 @@ def follows_up(clerk: Visitor, plan: Plan) -> None:
         item=item, measure="每月走访两户。", responsible="沈清和", due_on=due_on, lock_version=item.lock_version, by=by
     )
     hand_in_item(item=item, text="已走访八户。", by=by)
-    clerk.opens(reverse("progress_sheet", args=[plan.code])).chooses("状态", "已销号").presses("保存").sees(
+    clerk.opens(reverse("progress_sheet", args=[plan.code])).chooses("状态", "已办结").presses("保存").sees(
         "进展已记录"
     )
     assert Item.objects.get().state == "closed"

@@ -166,13 +166,13 @@ def signs_off(clerk: Visitor, codes: dict[str, str]) -> None:
         row.get_by_label("状态").fill(verdict)
 
     street.voter_disputes(codes[street.LORRIES], "夜里还在施工")
-    goes_home(clerk).presses("群众反映问题还没有解决").chooses("状态", "已销号").page.get_by_label("同时办结").uncheck()
+    goes_home(clerk).presses("群众反映问题还没有解决").chooses("状态", "已办结").page.get_by_label("同时办结").uncheck()
     rules("夜里还在施工", "夜间查看，仍在施工", "继续整改")
     clerk.presses("保存")
     street.deputies_hand_in()
     street.voter_disputes(codes[street.LAMP], "还有一盏不亮")
-    goes_home(clerk).presses("群众反映问题还没有解决").chooses("状态", "已销号")
-    rules("还有一盏不亮", "现场查看，路灯已全部修复", "已销号")
+    goes_home(clerk).presses("群众反映问题还没有解决").chooses("状态", "已办结")
+    rules("还有一盏不亮", "现场查看，路灯已全部修复", "已办结")
     clerk.presses("保存")
 
 

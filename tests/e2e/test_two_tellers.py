@@ -80,7 +80,7 @@ def test_two_people_type_and_the_chief_resolves(desk: Opens, people: People, roo
         types(first, ours)
         types(second, theirs)
     second.sees("已录两遍5张")
-    chief = sits_down(desk(people.insider), room, "总监立").sees("总第2张")
+    chief = sits_down(desk(people.insider), room, "总监立").sees("第2张票")
     chief.page.locator("#d2-reason").fill("原票第二行没有画")
     chief.presses("计一录入正确").sees("不一致已裁定")
     assert differences(room.poll) == []

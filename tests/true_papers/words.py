@@ -19,7 +19,7 @@ VOTERS = {
 IN_PUBLIC = ("wall", "host_script", "meeting_record", "meeting_summary", "result_bulletin", "news_brief")
 OF_THE_SOFTWARE = (
     "录入|系统|上传|下载|导入|导出|登录|账号|点击|页面|软件|数据库"
-    "|补录|以纸质方式办理|处理意见未记录|（来源：|整改情况：.*（已销号）|意见记录。|各会场合计"
+    "|补录|以纸质方式办理|处理意见未记录|（来源：|整改情况：.*（已办结）|意见记录。|各会场合计"
     r"|签字的计票单|登记[一两]次|尚待审阅|没有试投|不再更改|如实摘录|分\w+印(?:投票码|纸质票)"
 )
 WITH_RESULTS = ("result_sheet", "tally_sheet", "presidium_report")

@@ -220,7 +220,7 @@ def _answer_for_earlier_measures(world, known, *, all_done):
     assert [line.url for line in HomePage(world.organiser, [], today).todos].count(address) == 1
     clerk.force_login(world.organiser.user)
     steps = Step.objects.count()
-    assert Tab(clerk, address).press("全部记为已完成" if all_done else "保存").status == 302
+    assert Tab(clerk, address).press("全部记为已办结" if all_done else "保存").status == 302
     assert (Step.objects.count(), address in clerk.get("/").text) == (steps, False)
     assert open_items(world.plan).count() == (0 if all_done else len(known["measures"]))
     assert sorted(overdue(today).values_list("pk", flat=True)) == ([] if all_done else sorted(known["past_due"]))

@@ -94,10 +94,10 @@ def test_the_year_ends_with_measures_under_way_and_they_stay_in_sight(people):
     assert (len(home(clerk)), len(home(people.deputy))) == (1, 1)
     page = sign_in(people.deputy).get(reverse("item", args=[late.code])).text
     assert ("已经办结" in page, "已逾期3天" in page) == (False, True)
-    assert Tab(sign_in(people.deputy), reverse("item", args=[late.code])).press("记为已完成").status == 302
+    assert Tab(sign_in(people.deputy), reverse("item", args=[late.code])).press("记为已办结").status == 302
     assert fill(sheet(sign_in(clerk), "progress", plan), "答复偏慢", done="on").press().status == 302
     assert (open_items(plan).count(), play.waiting(plan), home(clerk)) == (0, [], [])
-    assert [row.state for row in rectify_ledger(plan).items] == ["已完成"] * 2
+    assert [row.state for row in rectify_ledger(plan).items] == ["已办结"] * 2
 
 
 @pytest.mark.parametrize("reports_again", [True, False])
@@ -120,7 +120,7 @@ def test_a_measure_is_dropped_only_with_a_reason_and_can_be_brought_back(people)
     item = measure(after_the_meeting(year_of(people)), "走访偏少", people.insider)
     tab = Tab(sign_in(people.insider), reverse("item", args=[item.code]))
     assert tab.press("终止整改").status == 422
-    assert tab.enter("dropping-reason", "该村已整体搬迁").press("记为已完成").status == 422
+    assert tab.enter("dropping-reason", "该村已整体搬迁").press("记为已办结").status == 422
     assert tab.press("终止整改").status == 302
     assert (Item.objects.get().state, "该村已整体搬迁" in tab.reopened().text) == ("ended", True)
     assert resume_item(item=item, reason="误点", by=people.insider).is_open

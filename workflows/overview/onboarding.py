@@ -59,7 +59,10 @@ def onboarding_steps(who: Membership, draft: Plan | None, done: Collection[int] 
         return [_from_draft(draft) if draft else replace(next_year, notes=_left_by(last, vars(last)["still_open"]))]
     roles = Membership.objects.filter(congress=who.congress_id, ended_at=None, deputy__isnull=False)
     term = OnboardingStep(
-        _("Enter the current term"), _("Deputies on the roster belong to a term."), reverse("open_term"), done=False
+        _("Enter the current term"),
+        _("Deputies on the roster belong to a term."),
+        reverse("open_term", query={"for": "year"}),
+        done=False,
     )
     importing = reverse("import_roster", query={"for": "year"})
     return [

@@ -220,6 +220,7 @@ class OutlineForm(DetailsForm, BallotFields):
     )
     own_scale = forms.CharField(label=_("Other grades, best first"), max_length=150, required=False)
     rule = forms.ChoiceField(label=_("Grading rule"), widget=forms.RadioSelect)
+    usual_rules = (VOTES_ONLY, "majority")  # the page folds the others
     share = ShareField(
         label=_("Our own threshold"),
         help_text=format_lazy(
@@ -301,6 +302,11 @@ class OutlineForm(DetailsForm, BallotFields):
         ]
         if before and before.rule == OWN and not before.threshold:
             rule.choices = [(OWN, CARDS[OWN][0]), *rule.choices]
+
+    @property
+    def has_other_rule(self) -> bool:
+        """Return whether a folded grading rule is chosen, or a threshold of the office's own is entered."""
+        return (self["rule"].value() or VOTES_ONLY) not in self.usual_rules or bool(self["share"].value())
 
     def _offer_roster(self, congress: Congress) -> None:
         field, members = self.fields["voters"], voting_members(congress).count()

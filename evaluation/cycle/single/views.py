@@ -24,7 +24,8 @@ from evaluation.base.roster.models import Deputy
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.archive.actions.copies import keep_printed
 from evaluation.cycle.archive.comparing.outdated import outdated_among
-from evaluation.cycle.archive.filing.use import holder_of
+from evaluation.cycle.archive.filing.use import OF_RECTIFICATION, holder_of
+from evaluation.cycle.archive.models import KeptCopy
 from evaluation.cycle.archive.views.papers import readable_copies
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.precedent import propose_again
@@ -162,6 +163,12 @@ def revise_meeting(request: MemberRequest, code: str) -> HttpResponse:
     return answer(request, revise, form, template=FORM, facts=facts, then=revised)
 
 
+def _outdated_papers(meeting: Meeting) -> list[KeptCopy]:
+    """Return the outdated copies that concern this meeting. Those of rectification change as its work goes on."""
+    copies = outdated_among(holder_of(meeting.plan))
+    return [copy for copy in copies if copy.meeting_code in {"", meeting.code} and copy.kind not in OF_RECTIFICATION]
+
+
 def _context(request: MemberRequest, code: str) -> dict[str, object]:
     meeting = _meeting(request, code)
     is_over = meeting.state == MeetingState.CLOSED
@@ -170,7 +177,7 @@ def _context(request: MemberRequest, code: str) -> dict[str, object]:
         "meeting": meeting,
         "leads": True,
         "changes": changes_of(meeting),
-        "outdated": readable_copies(request.membership, outdated_among(holder_of(meeting.plan))) if is_over else (),
+        "outdated": readable_copies(request.membership, _outdated_papers(meeting)) if is_over else (),
         "printed_ballots": printed_ballots(meeting, poll_of(meeting)),
         "rated_chair": rated_chair(meeting),
         "cancel_form": ReasonForm(),

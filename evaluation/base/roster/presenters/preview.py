@@ -37,6 +37,7 @@ CLOSED: dict[str, dict[str, Any]] = {
 FROM_REMARKS = {"ended_on": gettext_lazy("Mandate ended on"), "leave_reason": gettext_lazy("On leave")}
 FROM_REMARKS |= {"started_on": gettext_lazy("First day in office")}
 HIDDEN = ("identity", "remark")  # read, and kept nowhere
+_PHONES_IN_ONE_LINE = 4  # from so many missing numbers on
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,7 +104,7 @@ class PreviewPage:
         self.preview, self.parsed, self.answers = preview, preview.parsed, answers or {}
         self.row = row if row in self.parsed.lines else 0
         self.errors = [self._cell_line(finding) for finding in preview.errors]
-        self.warnings = [self._cell_line(finding) for finding in preview.warnings if finding.code != "column_unread"]
+        self.warnings = self._warning_lines()
         self.created = [self._person(step.row, _about(step.row)) for step in preview.created[:shown]]
         self.changed = [self._person(step.row, self._changes(step)) for step in preview.changed[:shown]]
         self.left_alone = [self._person(step.row, []) for step in preview.left_alone[:shown]]
@@ -241,6 +242,16 @@ class PreviewPage:
     def absent(self) -> str:
         names = self.preview.absent_names
         return join_words(names[:SHOWN]) + "…" * (len(names) > SHOWN)
+
+    def _warning_lines(self) -> list[CellLine]:
+        """Return a line for each warning. Several people without a phone number share one."""
+        warnings = [finding for finding in self.preview.warnings if finding.code != "column_unread"]
+        without_phone = [finding for finding in warnings if finding.code == "phone_missing"]
+        if len(without_phone) < _PHONES_IN_ONE_LINE:
+            return [self._cell_line(finding) for finding in warnings]
+        lines = [self._cell_line(finding) for finding in warnings if finding.code != "phone_missing"]
+        reason = _("People without a phone number: %d. You can add their numbers later.") % len(without_phone)
+        return [*lines, CellLine(0, "—", without_phone[0].column, reason)]
 
     def _cell_line(self, finding: Finding) -> CellLine:
         field, other = str(finding.facts.get("field", "")), int(finding.facts.get("other", 0))

@@ -70,11 +70,15 @@ def _list_asked(request: MemberRequest) -> str:
 @require_http_methods(["GET", "POST"])
 @only_who_may(transitions.OPEN_TERM)
 def open_term(request: MemberRequest) -> HttpResponse:
-    """`?table=`, `?for=deputy`: asked on the way to that import or form, to which it leads back."""
+    """`?table=`, `?for=deputy`: asked on the way to that import or form, to which it leads back.
+
+    `?for=year`: the first step of setting up a year, which leads on to the second.
+    """
     table = waiting_table(request)
     named = read_uploaded(table).terms.get(deputies_level(request.membership.congress)) if table else None
     back = reverse("table_import", args=[table.pk]) if table else ""
     back = reverse("add_deputy") if request.GET.get("for") == "deputy" else back
+    onward = reverse("import_roster", query={"for": "year"}) if request.GET.get("for") == "year" else "terms"
     return answer(
         request,
         partial(congress.open_term, congress=request.membership.congress),
@@ -82,7 +86,7 @@ def open_term(request: MemberRequest) -> HttpResponse:
         template="roster/open_term.html",
         facts={"table": table, "is_asked": bool(back)},
         message="" if back else _("Term started. Now import the new roster."),
-        then=redirect(back or "terms"),
+        then=redirect(back or onward),
         edits=False,
     )
 

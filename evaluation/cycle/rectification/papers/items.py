@@ -21,7 +21,7 @@ from documents.facts import (
     RectifyPlan,
     RectifyReport,
 )
-from documents.facts.after import COMPLETED, DISPUTED
+from documents.facts.after import DISPUTED
 from documents.statements.problems import (
     ITEM_RETURNED,
     ITEM_UPHELD,
@@ -89,8 +89,6 @@ def _bare(text: str) -> str:
 def state_words(item: Item) -> str:
     if item.is_proposal and item.awaits_approval:
         return PROPOSED
-    if item.state == ItemState.CLOSED and not (item.needs_sign_off or item.is_disputed):
-        return COMPLETED
     return DISPUTED if item.is_disputed else STATE_WORDS[ItemState(item.state)]
 
 

@@ -1,5 +1,7 @@
 """What offices write above the columns of a 整改台账, for tables that are pasted into the sheets."""
 
+from django.forms import CheckboxInput
+
 from evaluation.base.table_reader.layouts import Column
 
 PROBLEM = Column(
@@ -11,4 +13,6 @@ RESPONSIBLE = Column("responsible", ("责任人",), like=r"[责负]..?人$")
 PROGRESS = Column(
     "text", ("整改情况", "办理结果"), like=r"^(?:整改|办理|落实|完成|进展)(?:落实)?(?:情况|进展|结果)$|^进展$"
 )
-STATUS = Column("status", ("状态", "是否完成", "是否销号"), like=r"状态$")
+STATUS = Column("status", ("状态", "是否完成", "是否销号", "是否办结", "已完成"), like=r"状态$")
+# The tick is headed 已办结. A pasted table may say 已完成 or 未销号 instead.
+DONE_TICK = CheckboxInput({"data-synonyms": "完成 销号"})

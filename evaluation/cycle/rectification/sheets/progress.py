@@ -19,6 +19,7 @@ from evaluation.base.cases.models import Step
 from evaluation.base.core.recording import event_day_error, recording
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.table_reader.cells import squeezed
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.recording import recorder
 from evaluation.cycle.plan.relations import of
@@ -36,7 +37,7 @@ from evaluation.cycle.rectification.models import Dispute
 from evaluation.cycle.rectification.papers.items import DEEDS
 from evaluation.cycle.rectification.queries import FOLLOWED, items, of_earlier_years, with_disputes
 from evaluation.cycle.rectification.sheets.closing import ClosingSheet
-from evaluation.cycle.rectification.sheets.headings import PROBLEM, PROGRESS, STATUS
+from evaluation.cycle.rectification.sheets.headings import DONE_TICK, PROBLEM, PROGRESS, STATUS
 from evaluation.cycle.rectification.signers import OFFICE
 from evaluation.cycle.rectification.states import DisputeState, ItemState
 from evaluation.cycle.rectification.transitions import FINISH, HAND_IN, REOPEN, REPORT, RETURN, SIGN_OFF
@@ -48,11 +49,15 @@ _ORDER = ("-assessment__plan__year", "assessment__plan", "assessment__order", "p
 
 class _Verdict(TextChoices):
     GOES_ON = "goes_on", _("Go on rectifying")
-    DONE = "done", _("Work done")
+    DONE = "done", _("Submitted for sign-off")
     SIGNED_OFF = "signed_off", _("Signed off")
 
 
-_SYNONYMS = {"整改中": _Verdict.GOES_ON, "退回": _Verdict.GOES_ON, "完成": _Verdict.DONE, "销号": _Verdict.SIGNED_OFF}
+_SYNONYMS = {
+    **dict.fromkeys(("整改中", "退回"), _Verdict.GOES_ON),
+    **dict.fromkeys(("完成", "已完成", squeezed("Work done")), _Verdict.DONE),
+    **dict.fromkeys(("销号", "已销号", "办结"), _Verdict.SIGNED_OFF),
+}
 
 
 def _open_items(plan: Plan, by: Membership) -> list[Any]:
@@ -89,7 +94,7 @@ class _Row(SheetRow):
     about = KnownCell(label=_("Deputy"))
     problem = TextCell(label=_("Problem"))
     text = TextCell(label=_("What was done"), required=False)
-    done = forms.BooleanField(label=_("Work done"), required=False)
+    done = forms.BooleanField(label=_("Work done"), required=False, widget=DONE_TICK)
     verdict = ChoiceCell(label=_("Status"), choices=_Verdict.choices, synonyms=_SYNONYMS, required=False)
     day = DayCell(label=_("Day of the report"), required=False)
     finding = TextCell(label=_("What the office found"), longest=LONGEST_REASON, required=False)

@@ -18,6 +18,7 @@ from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
 from evaluation.cycle.rectification.actions.items import confirm_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import UNCONFIRMED
+from evaluation.cycle.rectification.sheets.headings import DONE_TICK
 from evaluation.cycle.rectification.transitions import CONFIRM
 
 READ_WITH_ROLES["has_unconfirmed_items"] = Exists(
@@ -43,7 +44,7 @@ class _Row(SheetRow):
     problem = KnownCell(label=_("Problem"))
     measure = KnownCell(label=_("Measure"))
     due_on = KnownCell(label=_("Complete by"))
-    done = forms.BooleanField(label=_("Work done"), required=False)
+    done = forms.BooleanField(label=_("Work done"), required=False, widget=DONE_TICK)
     seen = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
 
     def prepare(self) -> None:

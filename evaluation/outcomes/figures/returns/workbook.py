@@ -81,7 +81,7 @@ def workbook_parts(
         ),
         *(
             _unnamed_table(caption, own_scale, rows, has_offices=any(row.office != contents.office for row in rows))
-            for caption, own_scale, rows in _by_scale("四、不具名的测评结果（票）", contents.unnamed, scales)
+            for caption, own_scale, rows in _by_scale("四、未逐人列出的测评结果（票）", contents.unnamed, scales)
         ),
         *([(f"{columns.MISSING_LABEL}：{'、'.join(contents.missing)}",)] if contents.missing else []),
         (columns.NOTE,),

@@ -175,7 +175,7 @@ def test_a_carried_item_says_what_became_of_it(item, people):
         (latest,) = carry_over_items(assessments=[following], by=people.insider)
     Item.objects.filter(pk=latest.pk).update(state=ItemState.CLOSED)
     page = sign_in(people.insider).get(reverse("item", args=[item.code])).text
-    assert f'href="{reverse("item", args=[latest.code])}">2028年度清单：已销号' in page
+    assert f'href="{reverse("item", args=[latest.code])}">2028年度清单：已办结' in page
 
 
 @pytest.mark.slow

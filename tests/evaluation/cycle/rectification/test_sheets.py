@@ -165,6 +165,22 @@ def test_the_clerks_own_case_is_on_neither_sheet(assessment, five, people, clerk
         assert (ROAD in page, LAMPS in page, "须由其他经办人" in page) == (False, False, True)
 
 
+@pytest.mark.parametrize(
+    ("word", "state"),
+    [
+        ("已办结", "closed"),
+        ("已销号", "closed"),
+        ("申请销号", "handed_in"),
+        ("已完成", "handed_in"),
+        ("Work done", "handed_in"),
+    ],
+)
+def test_a_status_is_read_in_todays_word_and_in_the_former_ones(assessment, five, people, clerk, word, state):
+    planned(listed(five[ROAD], people.insider), people.insider)
+    assert fill(sheet(clerk, "progress", assessment.plan), ROAD, text="已疏通", verdict=word).press().status == 302
+    assert states() == {ROAD: state}
+
+
 def test_progress_completion_and_sign_off_are_one_save(assessment, five, people, clerk):
     earlier = recording(people.insider, on=days_ago(9))
     for problem in (ROAD, LAMPS, CLINIC, WATER):
@@ -198,7 +214,7 @@ def test_disputes_are_settled_with_the_day_of_the_answer_in_view(assessment, fiv
     tab = sheet(clerk, "progress", assessment.plan).enter("verdict", "signed_off")
     assert tab.text.count(date_format(days_ago(6))) == 3
     fill(fill(tab, ROAD, finding="已全部疏通"), CLINIC, verdict="销号")
-    assert faults(tab.press()) == ["请填写“继续整改”或“已销号”。", "请填写核实情况，答复群众。"]
+    assert faults(tab.press()) == ["请填写“继续整改”或“已办结”。", "请填写核实情况，答复群众。"]
     fill(fill(tab, ROAD, verdict="已销号"), CLINIC, finding="已有人值守")
     assert fill(tab, LAMPS, verdict="继续整改", finding="属实", passed_on="东侧还不亮").press().status == 302
     assert states() == {ROAD: "closed", LAMPS: "under_way", CLINIC: "closed"}

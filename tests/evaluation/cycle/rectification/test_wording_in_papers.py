@@ -166,7 +166,7 @@ def test_a_returned_claim_gives_way_to_the_next_and_the_ledger_says_what_was_don
     sign_off_item(item=hand_in_item(item=item, text="边沟已疏通。", by=by), by=by)
     item.evidence.create(name="边沟.jpg", file="evidence/边沟.jpg")
     report, ledger = text_of(rectify_report(assessment)), text_of(rectify_ledger(assessment.plan))
-    assert (first in report, "照片1张" in report, "边沟已疏通（已销号）" in ledger) == (False, True, True)
+    assert (first in report, "照片1张" in report, "边沟已疏通（已办结）" in ledger) == (False, True, True)
 
 
 @pytest.mark.slow

@@ -221,3 +221,15 @@ def test_the_page_says_how_results_were_told_whatever_was_planned(people, clerk,
 def test_the_tally_says_that_reading_results_out_opens_them_to_nobody(clerk, announce, is_said):
     meeting = hold(clerk, reporting="柳承安", day=day(0), announce=announce)
     assert ("人员范围不因此扩大" in clerk.get(reverse("record_tally", args=[meeting.code])).text) == is_said
+
+
+@pytest.mark.parametrize(("kind", "is_listed"), [("meeting_summary", True), ("rectify_ledger", False)])
+def test_a_meetings_page_does_not_ask_to_print_a_list_of_measures_again(people, clerk, kind, is_listed):
+    meeting = hold(clerk, reporting="柳承安", day=day(0))
+    count(meeting, people.insider, announced_at_meeting=True, notified_on=day(0))
+    clerk.get(reverse("paper", args=[meeting.plan.code, f"meeting_summary-{meeting.code}"]))
+    run_comparisons()
+    outdated = {"kind": kind, "lines": ["旧的文字"], "outdated_digest": "0" * 16}
+    assert KeptCopy.objects.filter(kind="meeting_summary").update(**outdated) == 1
+    listed = clerk.get(reverse("single_meeting", args=[meeting.code])).context["outdated"]
+    assert (kind in {copy.kind for copy in listed}) == is_listed

@@ -20,6 +20,7 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.single.answers import answers_like
 from evaluation.cycle.single.outline import outline_of
 from tests.evaluation.cycle.single.typed import NAMES, answers, day, hold, pack, revise
+from tests.tabs import Tab
 from voting.models import Poll
 
 pytestmark = pytest.mark.pages
@@ -183,6 +184,19 @@ def test_bad_input_is_named_at_its_field_and_nothing_is_lost(clerk, field, chang
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("rule", "is_open"), [("votes", False), ("majority", False), ("most_votes", True)])
+def test_two_grading_rules_are_in_view_and_the_others_are_folded(clerk, rule, is_open):
+    refused = Tab(clerk, reverse("hold_meeting"), "rule").enter("rule", rule).enter("title", "").press()
+    assert refused.root.xpath("//input[@name='rule'][not(ancestor::details)]/@value") == ["votes", "majority"]
+    [fold] = refused.root.xpath("//details[.//input[@name='rule']]")
+    assert (len(fold.xpath(".//input[@name='rule']")), "open" in fold.attrib, refused["rule"]) == (7, is_open, [rule])
+
+
+def test_the_red_button_for_a_new_meeting_leads_to_this_page(clerk):
+    page = Tab(clerk, reverse("meetings")).root
+    assert page.xpath("//a[contains(@class, 'primary')]/@href") == [reverse("hold_meeting")]
+
+
 def test_like_last_time_is_all_but_the_day(clerk):
     last_year = timezone.localdate().year - 1
     meeting = hold(clerk, title=f"{last_year}年述职评议会", day=f"{last_year}-11-20", rule="majority", voters="5")

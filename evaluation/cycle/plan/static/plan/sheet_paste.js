@@ -105,12 +105,14 @@
 
   // -- cells ---------------------------------------------------------------------------------
 
-  // 是 or 否 as the importers know them, or the word of the column: 已完成, 未完成
+  // 是 or 否 as the importers know them, or the word of the column or one of its synonyms: 已办结, 未完成
   function tickFor(control, text) {
     const said = bare(text).toLowerCase();
     const label = bare(headings[columnOf(control)].textContent).replace(/^已/, "");
-    if ([...table.dataset.yes.split(" "), label, `已${label}`].includes(said)) return true;
-    return ["", ...table.dataset.no.split(" "), `未${label}`, `不${label}`].includes(said) ? false : undefined;
+    const words = [label, ...(control.dataset.synonyms || "").split(" ").filter(Boolean)];
+    const isWordAfter = (...starts) => starts.some((start) => words.some((word) => said === start + word));
+    if (table.dataset.yes.split(" ").includes(said) || isWordAfter("", "已")) return true;
+    return ["", ...table.dataset.no.split(" ")].includes(said) || isWordAfter("未", "不") ? false : undefined;
   }
 
   // what the control is to hold; undefined if it cannot hold this text

@@ -80,8 +80,8 @@ def test_the_office_reads_who_was_told_what_was_done_and_whether_it_is_mended(he
     ]
     told = f"第1份意见书，{day_words(days_ago(5))}送达"
     assert [[words, *cells] for words, _source, *cells in rows] == [
-        ["路灯不亮", told, "换灯泡", "已完成"],
-        ["路不平", told, "填坑", "已完成"],
+        ["路灯不亮", told, "换灯泡", "已办结"],
+        ["路不平", told, "填坑", "已办结"],
         ["热心", told, "", "表扬"],
         ["欠薪", "已转交 另处", "", ""],
         ["不像话", "不采纳 另处", "", ""],

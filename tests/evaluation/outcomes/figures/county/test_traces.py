@@ -39,7 +39,7 @@ class Town:
         file = self.browser.get(reverse("own_return"), {"names": names, "format": "xlsx", **more})
         rows = load_workbook(io.BytesIO(file.content)).active.iter_rows(values_only=True)
         rows = [[cell for cell in row if cell is not None] for row in rows]
-        start = rows.index(["四、不具名的测评结果（票）"])
+        start = rows.index(["四、未逐人列出的测评结果（票）"])
         return [row[1:] for row in rows[start:] if row[:1] in (["区级"], ["不分层级"])]
 
     def releases(self):

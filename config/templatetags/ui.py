@@ -19,8 +19,9 @@ from django.templatetags.static import static
 from django.urls import reverse
 from django.utils.html import format_html, format_html_join, strip_tags
 from django.utils.safestring import SafeString, mark_safe
+from django.utils.translation import gettext as _
 
-from config.ui import dates, guides, navigation, rows, sizes
+from config.ui import dates, guides, icons, menu_items, navigation, rows, sizes
 from config.ui import office as offices
 from config.ui import tally as tallies
 from config.web.drafts import draft_account
@@ -134,7 +135,10 @@ def text_size(context: Context) -> str:
 
 @register.simple_tag(takes_context=True, name="menu")
 def menu_tag(context: Context) -> navigation.Menu:
-    return navigation.menu_of(context.get("request"))
+    return navigation.menu_of(context["request"])
+
+
+register.simple_tag(menu_items.as_html, name="menu_items")
 
 
 @register.simple_tag(takes_context=True)
@@ -147,14 +151,10 @@ def office(context: Context) -> Congress | None:
 def help_url(context: Context) -> str:
     """The guide about this page, else the list of all."""
     request = context.get("request")
-    name = guides.guide_for(request.path) if request else ""
-    return reverse("guide", args=[name]) if name else reverse("guides")
+    return guides.help_address(request.path if request else "")
 
 
-@register.simple_tag
-def icon(name: str) -> SafeString:
-    """A sign beside words, from `config/icons.svg`; never without words."""
-    return format_html('<svg class="i" aria-hidden="true"><use href="{}#{}"/></svg>', static("config/icons.svg"), name)
+register.simple_tag(icons.icon)
 
 
 @register.simple_tag
@@ -266,19 +266,32 @@ def _is_in_form(context: Context) -> bool:
     return bool(token and token.is_paged)
 
 
+@register.simple_block_tag(takes_context=True)
+def list_bar(
+    context: Context, content: SafeString, search: str = "", *, always: bool = False, exports: bool = True
+) -> SafeString:
+    """The one row above the list `table`: the tabs in `content`, a search with the label `search`, and the export."""
+    with context.push(
+        content=content, exports=exports, **(search_box(context, search, always=always) if search else {})
+    ):
+        return context.template.engine.get_template("ui/list_bar.html").render(context)  # type: ignore[union-attr]
+
+
+@register.simple_block_tag
+def more(content: SafeString, title: str = "") -> str:
+    """A button, “More” unless it has a `title`, that opens the links in `content`. Without any there is no button."""
+    if not content.strip():
+        return ""
+    return render_to_string("ui/more.html", {"content": content, "title": title or _("More")})
+
+
 @register.inclusion_tag("ui/search.html", takes_context=True)
-def search_box(
-    context: Context,
-    label: str,
-    help_text: str = "",
-    parameter: str = "q",
-    *,
-    always: bool = False,
-) -> dict[str, Any]:
+def search_box(context: Context, label: str, help_text: str = "", *, always: bool = False) -> dict[str, Any]:
     """One search field that asks the server by GET, by the same address: within the same year, say.
 
     Not shown where a glance finds a row sooner. `always`: the search looks through more than the rows of the page.
     """
+    parameter = "q"
     asked = context["request"].GET
     table = context.get("table")
     if isinstance(table, Table) and not always and parameter not in asked and table.page.paginator.count <= FEW_ROWS:
@@ -291,7 +304,7 @@ def search_box(
         "without": f"?{urlencode(other_parameters)}",
         "is_in_form": _is_in_form(context),
     }
-    return {"label": label, "help": help_text, "parameter": parameter, **facts}
+    return {"label": label, "help": help_text, "parameter": parameter, "has_search": True, **facts}
 
 
 @register.inclusion_tag("ui/chart.html")

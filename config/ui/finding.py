@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from config.ui.dates import friendly
 from config.ui.guides import grouped_guides
-from config.ui.navigation import OPTIONAL, menu_of
+from config.ui.navigation import entries_of, menu_of
 from documents.facts import KINDS
 from evaluation.base.core.pages.site_map import Hit, SearchKind, menu_entries, search_kinds
 from evaluation.base.roster.models import Membership
@@ -34,13 +34,17 @@ def find(request: HttpRequest, by: Membership | None, typed: str) -> Iterator[Gr
     def holds(words: object) -> bool:
         return typed.casefold() in str(words).casefold()
 
-    menu = menu_of(request, with_unused_areas=True)
-    pages = [page for area in menu.main for page in area.pages] + menu.personal
-    open_to = {page.url for page in pages}
-    about = {reverse(name): f"{area.label} {area.about}" for name, area in OPTIONAL.items()}
-    named = [Hit(str(page.label), page.url) for page in pages if holds(page.label) or holds(about.get(page.url, ""))]
+    menu, entries = menu_of(request), entries_of(by.role) if by else ()
+    open_to = {reverse(entry.url_name) for entry in entries}
+    named = [Hit(line.label, line.url, menu.plan.label) for line in menu.lines if menu.plan and holds(line.label)]
+    named += [
+        Hit(str(entry.label), reverse(entry.url_name))
+        for entry in entries
+        if holds(entry.label) or (entry.optional and holds(f"{entry.optional.label} {entry.optional.about}"))
+    ]
+    first_pages = {str(entry.area.label): entry.url_name for entry in reversed(entries) if entry.area}
     listed = {hit.title for hit in named}
-    named += [Hit(str(area.label), area.url) for area in menu.main if holds(area.label) and area.label not in listed]
+    named += [Hit(label, reverse(name)) for label, name in first_pages.items() if holds(label) and label not in listed]
     named += [
         Hit(KINDS[kind].name, reverse(entry.url_name), str(entry.label))
         for entry in menu_entries

@@ -35,6 +35,12 @@ def guide_for(path: str) -> str:
     return GUIDE_OF.get(path.strip("/").split("/")[0], "")
 
 
+def help_address(path: str) -> str:
+    """Return the address of the guide about the page at `path`, or else that of the list of all guides."""
+    name = guide_for(path)
+    return reverse("guide", args=[name]) if name else reverse("guides")
+
+
 def grouped_guides() -> list[tuple[Promise, list[Guide]]]:
     """All of them, in the language of the reader."""
     return [(label, [guide for name in names if (guide := read_guide(name))]) for label, names in GROUPS]

@@ -1,136 +1,138 @@
-"""The menu at the top of every page, by role."""
+"""Builds the menu of a signed-in page, and marks the one item to which the page belongs.
+
+The apps register its entries in their `navigation.py`. `plan_menu.py` adds the lines of the current plan.
+"""
 
 import re
-from dataclasses import dataclass
-from functools import lru_cache
-from itertools import compress
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from functools import cache
+from itertools import groupby
+from operator import attrgetter
 
 from django.http import HttpRequest
-from django.urls import NoReverseMatch, reverse
-from django.utils.functional import Promise, cached_property
-from django.utils.html import format_html, format_html_join
-from django.utils.safestring import SafeString
-from django.utils.translation import pgettext_lazy
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
-from documents.speaking import plain_language, speaking_of
+from config.ui import guides
+from config.ui.menu_items import MenuItem, markable
+from config.ui.plan_menu import PlanMenu
+from documents.speaking import speaking_of
 from documents.vocabulary import DEPUTY
-from evaluation.base.core.pages.site_map import BESIDE_NAME, EVALUATION, MenuArea, OptionalArea, menu_entries
-from evaluation.base.roster.models import Deputy, Membership
-from evaluation.base.roster.queries.areas import holding_data, holds_data, is_switched_on
-from evaluation.cycle.plan.queries import A_YEAR, stages_missing_from, stages_used
+from evaluation.base.core.pages.per_page import once_per_page
+from evaluation.base.core.pages.site_map import (
+    BESIDE_NAME,
+    EVALUATION,
+    SETTINGS,
+    TO_DO,
+    MenuArea,
+    MenuEntry,
+    OptionalArea,
+    menu_entries,
+    stage_paths,
+)
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.queries.areas import is_switched_on
+from evaluation.base.roster.requests import page_before
 
-Line = tuple[str, Promise, frozenset[str]]  # URL name, words, roles
-
-
-def _pages(area: MenuArea | None) -> tuple[Line, ...]:
-    return tuple((entry.url_name, entry.label, entry.roles) for entry in menu_entries if entry.area is area)
-
-
-# what the apps have registered: areas of work, each with its pages
-_AREAS = sorted(dict.fromkeys(entry.area for entry in menu_entries if entry.area), key=lambda area: area.order)
-TABLE = tuple((area.label, _pages(area)) for area in _AREAS)
-PERSONAL = _pages(BESIDE_NAME)
-OF_STAGE = {entry.url_name: entry.stage for entry in menu_entries if entry.stage}
-SEE_STAGES = {role for entry in menu_entries if entry.stage for role in entry.roles}
-OPTIONAL = {entry.url_name: entry.optional for entry in menu_entries if entry.optional}
-_PATHS = {entry.url_name: [f"/{path}/" for path in entry.paths] for entry in menu_entries}
-MORE = pgettext_lazy("menu", "More")
 CODE = re.compile(r"/[A-Z0-9]+/")
-CURRENT = SafeString(' aria-current="page"')
 
 
-@dataclass(frozen=True)
-class MenuItem:
-    label: str
-    url: str
-    here: bool
-
-
-@dataclass(frozen=True)
-class Area(MenuItem):
-    """Leads to the first of its pages."""
-
-    pages: Items[MenuItem]
-
-
-class Items[M: MenuItem](list[M]):
-    @cached_property
-    def html(self) -> SafeString:
-        links = ((item.url, CURRENT if item.here else "", item.label) for item in self)
-        return format_html("<ul>{}</ul>", format_html_join("", '<li><a href="{}"{}>{}</a></li>', links))
-
-
-@dataclass(frozen=True)
+@dataclass(slots=True)
 class Menu:
-    main: Items[Area]
-    personal: Items[MenuItem]
+    """The parts of the menu, from top to bottom."""
 
-    @property
-    def beside(self) -> Items[MenuItem]:
-        """The other pages of the area in which the reader is."""
-        return next((area.pages for area in self.main if area.here and len(area.pages) > 1), Items())
+    search: MenuItem
+    person: MenuItem
+    first: list[MenuItem] = field(default_factory=list)  # the to-dos
+    plan: MenuItem | None = None  # the current plan's name, which opens the other plans and the lists of all years
+    other_plans: list[MenuItem] = field(default_factory=list)
+    lines: list[MenuItem] = field(default_factory=list)  # the current plan's pages
+    areas: list[MenuItem] = field(default_factory=list)
+    last: list[MenuItem] = field(default_factory=list)  # the settings and the help
 
+    def mark(self, path: str, path_before: str) -> None:
+        """Mark the item with the longest path that fits, and the earlier of two.
 
-def menu_of(request: HttpRequest | None, *, with_unused_areas: bool = False) -> Menu:
-    """The items for the current membership, without the optional areas that its office does not use."""
-    membership = getattr(request, "membership", None)
-    if request is None or membership is None:
-        return Menu(Items(), Items())
-    of_role = {entry.optional for entry in menu_entries if entry.optional and membership.role in entry.roles}
-    off = [] if with_unused_areas else [area for area in of_role if not is_switched_on(area, membership.congress)]
-    unused = _unused(membership, off)
-    path = CODE.sub("/-/", request.path)  # the pages of all rows have one menu
-    congress = membership.congress
-    is_short = A_YEAR in unused and not congress.areas and not Deputy.objects.filter(congress=congress).exists()
-    return _menu(membership.role, unused, path, plain_language(), is_short=is_short)
-
-
-def _unused(membership: Membership, off: list[OptionalArea]) -> frozenset[str | OptionalArea]:
-    """The stages that no plan has, and those of the areas `off` that hold no data. With a plan, in one query."""
-    congress = membership.congress
-    checks = (holds_data(area, congress) for area in off)
-    used = list(stages_used(congress.pk, *checks)) if membership.role in SEE_STAGES else []
-    holding = set(compress(off, used[0][2:])) if used else holding_data(off, congress)
-    return frozenset(stages_missing_from(used) | (set(off) - holding))
+        A page that serves every area, such as that for taking a step back, belongs where the reader came from.
+        If neither address fits, the first item is marked.
+        """
+        plan = [self.plan] if self.plan else []
+        items = list(markable((*self.first, *self.lines, *plan, *self.areas, *self.last, self.person, self.search)))
+        deciding = path if path == "/" or any(item.fit(path) for item in items) else path_before
+        max(items, key=lambda item: item.fit(deciding)).is_marked = True
 
 
-def _for_meetings(*, is_short: bool) -> list[tuple[Promise, tuple[Line, ...]]]:
-    """For an office that has held single meetings alone: they come before plans.
-
-    `is_short`: it has no roster and ticked no area, so plans and all after the evaluation are folded into one.
-    """
-    place = _AREAS.index(EVALUATION)
-    label, lines = TABLE[place]
-    plans = tuple(line for line in lines if line[0] in {"list_plans", "list_reviews", "returns_home", "term_table"})
-    own = tuple(line for line in lines if line not in plans)
-    if not is_short:
-        return [*TABLE[:place], (label, own + plans), *TABLE[place + 1 :]]
-    others = tuple(line for _label, pages in TABLE[place + 1 :] for line in pages)
-    return [*TABLE[:place], (label, own), (MORE, plans + others)]
-
-
-@lru_cache(maxsize=1024)
-@speaking_of(DEPUTY)  # the same on the pages of every plan
-def _menu(
-    role: str, unused: frozenset[str | OptionalArea], path: str, _language: str | None, *, is_short: bool = False
-) -> Menu:
-    def items(lines: tuple[Line, ...]) -> Items[MenuItem]:
-        return Items(
-            MenuItem(str(label), url, path == url or (url != "/" and path.startswith((url, *_PATHS[name]))))
-            for name, label, roles in lines
-            if role in roles and unused.isdisjoint((OF_STAGE.get(name), OPTIONAL.get(name))) and (url := _url(name))
+@once_per_page
+def menu_of(request: HttpRequest) -> Menu:
+    """Return the menu for the current membership, in at most two queries."""
+    path = CODE.sub("/-/", request.path)
+    with speaking_of(DEPUTY):  # the menu is the same on the pages of every plan
+        person = MenuItem("", folded=[MenuItem(_("My account"), reverse("account"), ("/account/", "/password/"))])
+        menu = Menu(MenuItem(_("Find"), reverse("find"), (reverse("find"),)), person)
+        if membership := getattr(request, "membership", None):
+            _add_entries(menu, request, membership, path)
+        menu.last.append(
+            MenuItem(pgettext("menu", "Help"), guides.help_address(request.path), (reverse("guides"), "/components/"))
         )
-
-    main = Items(
-        Area(str(label) if len(pages) > 1 else pages[0].label, pages[0].url, any(page.here for page in pages), pages)
-        for label, lines in (_for_meetings(is_short=is_short) if A_YEAR in unused else TABLE)
-        if (pages := items(lines))
-    )
-    return Menu(main, items(PERSONAL))
+    menu.mark(path, CODE.sub("/-/", page_before(request)))
+    return menu
 
 
-def _url(name: str) -> str:
-    try:
-        return reverse(name)
-    except NoReverseMatch:
-        return ""
+@cache
+def entries_of(role: str) -> tuple[MenuEntry, ...]:
+    """Return the registered entries that this role may open, area by area."""
+    own = (entry for entry in menu_entries if role in entry.roles)
+    return tuple(sorted(own, key=lambda entry: entry.area.order if entry.area else 0))
+
+
+def _add_entries(menu: Menu, request: HttpRequest, membership: Membership, path: str) -> None:
+    entries = entries_of(membership.role)
+    items = {entry: MenuItem(str(entry.label), _url(entry), _paths(entry)) for entry in entries}
+    plans = PlanMenu(request, membership, path, _switched_off(entries, membership))
+    # An area that the office does not use appears while the reader is on one of its pages.
+    unused = plans.empty_areas - {entry.optional for entry in entries if items[entry].fit(path)}
+    by_area = {
+        area: [entry for entry in group if entry.optional not in unused]
+        for area, group in groupby(entries, key=attrgetter("area"))
+    }
+    menu.first = [_area(TO_DO, [items[entry]]) for entry in by_area.pop(TO_DO, ())]
+    menu.person.folded[:0] = [items[entry] for entry in by_area.pop(BESIDE_NAME, ())]
+    menu.last = [items[entry] for entry in by_area.pop(SETTINGS, ())]
+    if plans.current:
+        lists = by_area.pop(EVALUATION)
+        menu.lines = plans.lines({entry.stage: _url(entry) for entry in lists})
+        folded = [items[entry] for entry in lists if not entry.stage or entry.stage in plans.stages]
+        menu.plan, menu.other_plans = MenuItem(plans.name, folded=folded), plans.others()
+    menu.areas = [_area(area, [items[entry] for entry in group]) for area, group in by_area.items() if group]
+    if plans.has_meetings_alone and len(pages := list(markable(menu.areas))) > 1:
+        pages = [MenuItem(page.label, page.url, page.paths) for page in pages]
+        menu.areas = [MenuItem(pgettext("menu", "More"), pages[0].url, icon="more", pages=pages)]
+
+
+def _switched_off(entries: Collection[MenuEntry], membership: Membership) -> list[OptionalArea]:
+    optional = dict.fromkeys(entry.optional for entry in entries if entry.optional)
+    return [area for area in optional if not is_switched_on(area, membership.congress)]
+
+
+def _area(area: MenuArea, pages: list[MenuItem]) -> MenuItem:
+    """Return the item of an area, which leads to its first page.
+
+    That page stands in the area's place if it is the only one, or has the area's name.
+    """
+    first, *others = pages
+    if not others or first.label == str(area.label):
+        return MenuItem(first.label, first.url, first.paths, area.icon, pages=others)
+    return MenuItem(str(area.label), first.url, icon=area.icon, pages=pages)
+
+
+@cache
+def _url(entry: MenuEntry) -> str:
+    return reverse(entry.url_name)
+
+
+@cache
+def _paths(entry: MenuEntry) -> tuple[str, ...]:
+    further = (f"/{path}/" for path in (*entry.paths, *stage_paths.get(entry.stage, ())))
+    return *([] if _url(entry) == "/" else [_url(entry)]), *further

@@ -15,8 +15,8 @@ from config.web.old_browsers import for_old_browsers
 UNUSED = {"viewflow"}  # 77 MB of an interface that is replaced; its stray files break the manifest
 # in the order of the cascade
 STYLES = (
-    "values", "base", "layout", "page", "buttons", "menu", "forms", "notices", "cards", "lists", "opinions", "tables",
-    "spreadsheet", "drawings", "steps", "time", "sheets", "print",
+    "values", "base", "layout", "page", "entrance", "buttons", "forms", "notices", "cards", "lists", "opinions",
+    "tables", "drawings", "steps", "time", "sheets", "desk", "frame", "menu", "bars", "spreadsheet", "print",
 )  # fmt: skip
 ALL_STYLES = "config/ui.css"
 _JOINED = {ALL_STYLES: STYLES, "config/ballot.css": ("values", "base", "page", "buttons", "forms", "notices", "lists")}

@@ -1,8 +1,9 @@
 """A person at a browser: what they open and press, and what must be true of every page that they pass.
 
 Every page is checked as it is passed: axe-core finds nothing (WCAG 2.2 AA; in and around each kind of element that no
-page before had, since it takes longer than all else), nothing is wider than the screen, text is 18 px and more, what
-is pressed is 48 px high, the HTML is under 100 KB, no request leaves the installation, and the console is silent.
+page before had, since it takes longer than all else), nothing is wider than the screen, text and controls have the
+sizes of their screen (`sizes.js`), the HTML is under 100 KB, no request leaves the installation, and the console is
+silent.
 """
 
 import json
@@ -180,9 +181,22 @@ class Visitor:
         return self
 
     def control(self, words: str, *, within: Locator | None = None) -> Locator:
+        """The first button or link with these words. If only a dropdown has one, a click opens that."""
         place = within or self.page.locator("body")
         named = re.compile(re.escape(words))
-        return place.get_by_role("button", name=named).or_(place.get_by_role("link", name=named)).first
+        control = place.get_by_role("button", name=named).or_(place.get_by_role("link", name=named)).first
+        holding = place.locator(".dropdown:not([open])", has=self.page.locator("a, button").filter(has_text=named))
+        if not control.count() and holding.locator("summary:visible").count():
+            holding.locator("summary:visible").first.click()
+        return control
+
+    def goes_to(self, *entries: str) -> Visitor:
+        """Select these entries of the menu, one after the other. In a narrow window its button comes first."""
+        for entry in entries:
+            if not self.page.locator(".menu").is_visible():
+                self.page.locator(".menu-button summary").click()
+            self.presses(entry, within=self.page.locator(".menu"))
+        return self
 
     # -- what a person sees -------------------------------------------------------------------
 

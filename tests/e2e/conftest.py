@@ -1,4 +1,4 @@
-"""Debian's Chromium against a live server, at a desk (1280 px) and on a phone (360 px)."""
+"""Debian's Chromium against a live server, on a laptop (1366 × 657) and on a phone (360 px)."""
 
 import os
 from collections.abc import Callable, Iterator
@@ -16,7 +16,7 @@ from tests.e2e.browser import ARGUMENTS, CHROMIUM, COUNTS, Visitor, WithoutBarri
 from tests.e2e.profiles import Profiles
 from tests.once import once
 
-DESK: dict[str, Any] = {"viewport": {"width": 1280, "height": 900}}
+DESK: dict[str, Any] = {"viewport": {"width": 1366, "height": 657}}
 PHONE: dict[str, Any] = {
     "viewport": {"width": 360, "height": 740},
     "is_mobile": True,
@@ -103,7 +103,7 @@ def window(
 
 @pytest.fixture
 def desk(window: Callable[..., Visitor]) -> Opens:
-    """`desk(who)` opens a window of 1280 px."""
+    """`desk(who)` opens a laptop's window of 1366 × 657."""
     return partial(window, DESK)
 
 

@@ -1,10 +1,13 @@
-// What is smaller than the elder-friendly figures, or wider than the screen, on the page as it is shown.
+// What is too small, or wider than the screen, on the page as it is shown.
+// Phones and voters' pages have text of 18 px and controls of 48. A signed-in page on a laptop has 13 and 32.
 () => {
   const found = [];
   const shown = (element) =>
     element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest(".unseen, .skip");
   const name = (element) => `<${element.tagName.toLowerCase()} class="${element.className}"> ${element.textContent.trim().slice(0, 40)}`;
   const root = document.documentElement;
+  const isOffice = root.matches(".desk") && innerWidth > 640;
+  const [leastText, leastControl] = isOffice ? [13, 32] : [18, 48];
   if (root.scrollWidth > root.clientWidth + 1) {
     found.push(`wider than the screen: ${root.scrollWidth} px`);
     for (const element of document.querySelectorAll("main *")) {
@@ -26,12 +29,13 @@
     const element = words.currentNode.parentElement;
     if (!words.currentNode.data.trim() || element.closest("script, style, noscript, title, desc") || !shown(element)) continue;
     const size = parseFloat(getComputedStyle(element).fontSize);
-    if (size < 18) found.push(`text of ${size} px: ${name(element)}`);
+    if (size < leastText) found.push(`text of ${size} px: ${name(element)}`);
   }
   const pressed = "button, .button, select, summary, input:not([type=hidden], [type=checkbox], [type=radio])";
   for (const element of document.querySelectorAll(pressed)) {
     const { height, width } = element.getBoundingClientRect();
-    if (shown(element) && height && height < 47.5) found.push(`target of ${Math.round(width)} × ${Math.round(height)} px: ${name(element)}`);
+    const least = isOffice && element.closest(".menu") ? 29 : leastControl; // the lines of the menu
+    if (shown(element) && height && height < least - 0.5) found.push(`target of ${Math.round(width)} × ${Math.round(height)} px: ${name(element)}`);
   }
   return found.slice(0, 20);
 }

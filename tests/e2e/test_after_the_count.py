@@ -97,10 +97,17 @@ def test_a_problem_and_its_measure_each_have_24_characters_a_line(plan_with_prob
         assert page.locator(f".grid [name$='-{column}']").first.evaluate(CHARACTERS_A_LINE) >= 24
 
 
+BELOW_THE_HEADING = """(field) => {
+  const rows = field.closest(".sheet-rows");
+  rows.querySelector("table").style.marginBottom = "1000px";
+  rows.scrollBy(0, field.getBoundingClientRect().top - rows.getBoundingClientRect().top - 10);
+}"""
+
+
 def test_the_heading_row_does_not_cover_the_cell_in_focus(plan_with_problems, people, desk):
     page = desk(people.insider).opens(reverse("measures_sheet", args=[plan_with_problems.code])).page
     page.set_viewport_size({"width": 1280, "height": 500})
     cell, heading = page.locator(".grid [name$='-measure']").nth(1), page.locator(".grid thead th").first
-    cell.evaluate("(field) => scrollBy(0, field.getBoundingClientRect().top - 75)")
+    cell.evaluate(BELOW_THE_HEADING)
     cell.focus()
     assert cell.bounding_box()["y"] >= heading.bounding_box()["y"] + heading.bounding_box()["height"]

@@ -29,7 +29,7 @@ def test_from_fifteen_files_to_the_report_in_ten_clicks(desk, phone, people):
     ]
     clerk = desk(people.superior, first_visit=True)
     effort = Effort(clerk)
-    clerk.opens("/").presses("评议", within=clerk.page.locator("header nav")).presses("汇总上报").presses("收取统计表")
+    clerk.opens("/").goes_to("汇总上报").presses("收取统计表")
     clerk.page.locator("input[type=file]").set_input_files(files)
     clerk.page.wait_for_url("**/preview/")
     for _page in ("preview", "own deputies"):

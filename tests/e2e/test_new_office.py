@@ -1,6 +1,7 @@
-"""What an office sees first: its choice of jobs, its areas, and a header of one line."""
+"""What an office sees first: its choice of jobs, its areas, and its menu."""
 
 import pytest
+from playwright.sync_api import expect
 
 from evaluation.base.roster.models import Congress
 from evaluation.cycle.plan.models import Plan
@@ -8,9 +9,6 @@ from tests.evaluation.cycle.single.typed import day
 from tests.people import join, make_user
 
 pytestmark = pytest.mark.django_db(transaction=True)
-
-MIDDLES = """() => [...document.querySelectorAll(".top :is(.office, .nav:not(.beside) a, .find, .me > summary)")]
-  .map((part) => part.getBoundingClientRect()).map((box) => Math.round(box.top + box.height / 2))"""
 
 
 @pytest.fixture
@@ -21,23 +19,22 @@ def clerk(db):
 
 @pytest.mark.parametrize("language", ["zh-hans", "en"])
 @pytest.mark.parametrize("office", ["青禾镇人大", "云岚土家族苗族自治县人民代表大会常务委员会"])
-def test_the_header_is_one_line_with_every_area(people, desk, language, office):
+def test_the_menu_holds_long_names_and_every_area(people, desk, language, office):
     Congress.objects.filter(pk=people.town.pk).update(name=office)
     people.insider.user.name = "阿依古丽·买买提明"
     people.insider.user.save()
     page = desk(people.insider, language=language).opens("/").page
-    middles = page.evaluate(MIDDLES)
-    assert len(middles) == 11
-    assert max(middles) - min(middles) <= 2
-    assert page.locator(".top .frame").bounding_box()["height"] < 80
+    expect(page.locator(".side .office")).to_have_text(office)
+    assert page.locator(".areas > ul > li").count() == 8
+    assert page.locator(".entries").evaluate("entries => entries.scrollWidth <= entries.clientWidth")
 
 
 def test_an_area_is_switched_on_from_the_home_page(clerk, phone, desk):
     phone(clerk).opens("/").sees("您要办理哪项工作").presses("导入已有台账").sees("请先导入名册")
     visitor = desk(clerk).opens("/")
-    assert "代表建议" not in visitor.page.locator(".nav").inner_text()
+    assert "代表建议" not in visitor.page.locator(".menu").inner_text()
     visitor.presses("更多功能").chooses("代表建议").presses("保存")
-    assert "代表建议" in visitor.page.locator(".nav").inner_text()
+    assert "代表建议" in visitor.page.locator(".menu").inner_text()
 
 
 def test_projects_are_put_to_the_vote_from_the_home_page(clerk, desk):

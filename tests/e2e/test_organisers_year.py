@@ -287,4 +287,4 @@ def archives_and_reports(clerk: Visitor, plan: Plan) -> None:
     clerk.page.get_by_text("SHA-256").first.wait_for()
     clerk.looks().opens("/").sees("上报").presses("去办理").presses("登记上报")
     clerk.opens("/year/").sees("已归档上报")
-    clerk.presses("规则、日程和名单").presses("复制到其他年度").presses("复制方案")
+    clerk.goes_to("实施方案").presses("复制到其他年度").presses("复制方案")

@@ -13,15 +13,14 @@ def test_the_presidium_reads_the_year(people: People, desk: Opens) -> None:
     assessment = result_notified(people)
     reader = desk(people.presidium).opens("/").sees("1名代表全部完成述职评议")
     for menu_item, words in (
-        ("述职评议", "唐小溪"),
+        ("总览", "唐小溪"),
         ("实施方案", "2026年代表述职评议工作实施方案"),
         ("述职报告", "唐小溪"),
         ("整改", "整改"),
-        ("档案", "归档"),
+        ("上报归档", "归档"),
         ("代表", "唐小溪"),
     ):
-        reader.page.locator(".nav").get_by_role("link", name=menu_item, exact=True).click()
-        reader.looks().sees(words)
+        reader.goes_to(menu_item).sees(words)
         assert reader.page.locator("main form[method=post]").count() == 0
     reader.opens(f"/results/{assessment.code}/").sees("优秀").sees("履职扎实")
     assert reader.page.locator("main form[method=post]").count() == 0

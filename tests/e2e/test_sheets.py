@@ -22,12 +22,25 @@ def texts(plan):
     return [line.rsplit("|", 2)[0] for line in saved(plan)]
 
 
-@pytest.mark.parametrize("width", [390, 1280])
-def test_the_save_bar_stands_below_the_last_row(clerk, width):
-    clerk.page.set_viewport_size({"width": width, "height": 645})
-    table, bar = (clerk.page.locator(part).bounding_box() for part in (".grid", "[data-sheet] > .actions"))
+def test_on_a_phone_the_save_bar_stands_below_the_last_row(clerk):
+    clerk.page.set_viewport_size({"width": 390, "height": 645})
+    table, bar = (clerk.page.locator(part).bounding_box() for part in (".grid", ".save-bar"))
     assert table["y"] + table["height"] > 645
     assert bar["y"] >= table["y"] + table["height"]
+
+
+def test_on_a_laptop_the_rows_scroll_between_their_heading_and_the_save_bar(clerk):
+    page = clerk.page
+    for _row in range(20):
+        page.locator(".grid [name$='-about']").last.fill("闻书远")
+    last = page.locator(".grid [name$='-about']").last
+    last.focus()
+    heading, cell, bar = (
+        part.bounding_box() for part in (page.locator(".grid th").first, last, page.locator(".save-bar"))
+    )
+    assert page.locator(".sheet-rows").evaluate("rows => rows.scrollTop") > 0
+    assert 0 < heading["y"] < cell["y"] < cell["y"] + cell["height"] <= bar["y"] + 1
+    assert bar["y"] + bar["height"] <= page.viewport_size["height"]
 
 
 def test_a_name_of_four_characters_is_whole_in_its_cell(clerk):

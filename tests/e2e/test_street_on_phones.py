@@ -98,8 +98,7 @@ def main_of(clerk: Visitor) -> Locator:
 
 
 def goes_home(clerk: Visitor) -> Visitor:
-    clerk.page.locator(".top .nav a").first.click()
-    return clerk.looks()
+    return clerk.goes_to("我的事项")
 
 
 def sets_up(clerk: Visitor) -> None:

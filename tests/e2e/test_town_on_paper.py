@@ -189,7 +189,7 @@ def records_measures(clerk: Visitor, town: Town) -> None:
     for each in town.reporters:
         page.locator("tbody").filter(has_text=each.name).get_by_label("整改措施").fill(each.measure)
     paste(page.locator("[name=new0-about]"), [("祁望山", *own) for own in OWN_PROBLEMS])
-    clerk.presses("保存").sees("措施已制定，尚有")
+    clerk.presses("保存").sees("剩")
 
 
 def reports_upward(clerk: Visitor) -> bytes:

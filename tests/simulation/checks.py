@@ -8,9 +8,21 @@ from itertools import takewhile
 
 from django.test import Client
 
+from tests.menus import lines_in
 from tests.simulation.missing_stages import none_on_the_plans_pages
 from tests.simulation.model import ILLNESS, VOTERS_OWN_WORDS
 from tests.simulation.page import excel_rows, expect, route_of, word_text, words_of
+
+SHARING_A_LINE = {
+    "实施方案": ["部署"],
+    "述职报告": ["撰写述职报告", "审阅报告"],
+    "征求意见": ["征求意见"],
+    "评议会议": ["述职评议会议"],
+    "结果反馈": ["结果反馈"],
+    "整改": ["整改"],
+    "优秀代表": ["评选优秀代表"],
+    "上报归档": ["归档", "上报"],
+}
 
 
 def after_a_step(desk, page):
@@ -47,12 +59,13 @@ def at_the_years_end(desk):
 
 
 def _stages(desk, page):
-    states = {words_of(row["环节"]): words_of(row["状态"]) for row in page.table("环节")}
-    expect(states, "the year's page lists no stages")
-    for stage, is_wanted in desk.office.stages.items():
-        expect((stage in states) == is_wanted, f"the year's page and the scheme differ on whether there is {stage}")
-    for stage, state in states.items():
-        expect("已完成" not in state or desk.office.may_be_over(stage), f"{stage} is ticked off, and is not done")
+    lines = lines_in(page.root)
+    expect(lines, "the menu lists no stages")
+    for line, stages in SHARING_A_LINE.items():
+        wanted = [stage for stage in stages if desk.office.stages.get(stage, True)]
+        expect((line in lines) == bool(wanted), f"the menu and the scheme differ on whether there is {line}")
+        for stage in wanted if wanted and lines[line].state == "done" else ():
+            expect(desk.office.may_be_over(stage), f"{stage} is ticked off, and is not done")
 
 
 def only_wanted_work(desk, person, home):

@@ -40,6 +40,7 @@ from tests.evaluation.cycle.rectification.test_sheets import sheet
 from tests.evaluation.cycle.result.raised.town import TANG, Town
 from tests.factories import make_result, publish
 from tests.golden.reading_back import lines_of
+from tests.menus import lines_on
 from tests.people import sign_in
 from tests.tabs import Tab
 from tests.workflows import play
@@ -290,17 +291,16 @@ def test_rectification_is_not_called_done_without_an_item_or_with_an_open_one(pe
     about = after_the_meeting(plan)
     assert "未列整改事项" in office.get(reverse("year_of", args=[plan.code])).text
     measure(about, "走访偏少", people.insider)
-    stage = office.get("/").text.partition("<b>整改</b>")[2].partition("</li>")[0]
-    assert ("尚有1项未办结" in stage, "已完成" in stage) == (True, False)
+    assert lines_on(office.get("/"))["整改"][:2] == ("now", "剩1项")
 
 
-def test_the_years_page_says_that_measures_are_open_although_the_stage_is_over(people):
+def test_the_menu_says_that_measures_are_open_although_the_stage_is_over(people):
     plan, clerk = year_of(people), people.insider
     item = measure(after_the_meeting(plan), "走访偏少", clerk)
     pages = [(sign_in(reader), reverse("year_of", args=[plan.code])) for reader in (clerk, people.colleague)]
-    assert ["措施已制定，尚有1项未办结" in client.get(page).text for client, page in pages] == [True, True]
+    assert [lines_on(client.get(page))["整改"].state for client, page in pages] == ["now", "now"]
     finish_item(item=item, by=clerk)
-    assert ["项未办结" in client.get(page).text for client, page in pages] == [False, False]
+    assert [lines_on(client.get(page))["整改"].state for client, page in pages] == ["done", "done"]
 
 
 @pytest.mark.parametrize("with_other_group", [False, True])

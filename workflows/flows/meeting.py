@@ -20,11 +20,8 @@ from workflows.flows.who import the_organiser, who_announces_late, who_holds
 from workflows.nodes import Meet, Step
 from workflows.scope import scope_of
 
-# The meeting's page has the buttons that add the optional stages, and then the links to them.
-_ITS_PAGE = replace(stages.MEETING.menu, page="plan", takes_code=True)
-MEETING = replace(stages.MEETING, menu=_ITS_PAGE)
-FEEDBACK = replace(stages.FEEDBACK, menu=_ITS_PAGE)
-RECTIFICATION = replace(stages.RECTIFICATION, menu=_ITS_PAGE)
+# The plan's address leads to its one meeting.
+MEETING = replace(stages.MEETING, menu=replace(stages.MEETING.menu, page="plan", takes_code=True))
 
 
 @defines(Process.MEETING)
@@ -86,7 +83,7 @@ class SingleMeetingFlow(flow.Flow):
     # -- Optional steps. The office adds each with a button.
     feedback = Step(
         _("Give results and handle objections"),
-        stage=FEEDBACK,
+        stage=stages.FEEDBACK,
         offer=Offer(
             _("Feedback letters"),
             _("A letter for each person, with the result and the opinions."),
@@ -98,7 +95,7 @@ class SingleMeetingFlow(flow.Flow):
 
     rectification = Step(
         _("Rectification: plan, carry out, sign off, close lists"),
-        stage=RECTIFICATION,
+        stage=stages.RECTIFICATION,
         offer=Offer(
             _("Follow up problems"),
             _("List the problems raised and follow each to its end."),

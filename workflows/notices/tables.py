@@ -1,11 +1,10 @@
 """The table of the call list."""
 
-from django.utils.html import format_html_join
-from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.tables import Column, Table, TemplateColumn
+from evaluation.base.core.wording import join_clauses
 
 
 class CallsTable(Table):
@@ -23,8 +22,8 @@ class CallsTable(Table):
     text = Column(_("What to say"))
     done = TemplateColumn(pgettext_lazy("call", "Done"), "notices/call_made.html")
 
-    def render_text(self, value: str) -> SafeString:
-        return format_html_join(mark_safe("<br>"), "{}", ((line,) for line in value.split("\n")))
+    def render_text(self, value: str) -> str:
+        return join_clauses(value.split("\n"))
 
     def value_text(self, value: str) -> str:
         return value

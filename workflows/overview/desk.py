@@ -22,8 +22,8 @@ from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import NOT_OVER, MeetingState, VotingBy
 from evaluation.cycle.meeting.transitions import CHANGE
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.processes import stages_of
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.plan.stages import known_stages
 from evaluation.cycle.plan.states import SEALED, PlanState, Stage
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.todos import APPROVE
@@ -201,53 +201,35 @@ def _open_kinds(who: Membership, plans: list[Plan]) -> QuerySet[Todo, Any]:
     return by_kind.values_list("period", "kind", "asked", "own", "first_due", named=True)
 
 
-# -- The stages on the organiser's page of a year, each with links to its pages, forms and papers.
+# -- The pages and papers that the flow names for the stages, on the organiser's page of a year.
 
 
 Link = tuple[str, str]  # text, URL
 
 
 @dataclass(frozen=True, slots=True)
-class StageRow:
-    """One stage on the organiser's page of a year. `state`, `when` and `note` come from `Year.stages`."""
-
-    label: str
-    state: str
-    when: date | None
+class StageLinks:
     pages: list[Link]
     papers: list[Link]
-    note: str = ""
-    is_on_offer: bool = False  # the stage is optional, so nobody is asked for it
-    is_one_step: bool = False  # the stage is either to do or done, never in progress
 
 
-def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
-    """Return a row for each stage, linking only what can be opened now. No query is made per deputy."""
-    figures, nodes, rows = _figures(year, desk), nodes_in_order(flow_of(year.plan)), []
+def stage_links(year: Year, desk: Desk) -> StageLinks:
+    """Return the pages and papers of the stages that can be opened now, without the pages that the menu has."""
+    plan, figures = year.plan, _figures(year, desk)
 
-    def links(stage: str, of: str) -> list[Link]:
-        pages = (page for node in nodes if getattr(node, "stage", "") == stage for page in getattr(node, of))
-        return [(str(page.title), page.url(year.plan)) for page in dict.fromkeys(pages) if page.opens(figures)]
+    def links(pages: Iterable[DeskPage]) -> list[Link]:
+        return [(str(page.title), page.url(plan)) for page in pages if page.opens(figures)]
 
-    told_in = Stage.FEEDBACK if Stage.FEEDBACK in year.listed else Stage.MEETING
-    is_published = rules_of(year.plan).published_later and PUBLICATION.opens(figures)
-    publication = [(str(PUBLICATION.title), PUBLICATION.url(year.plan))] if is_published else []
-    lines: list[dict[str, Any]] = year.stages
-    for stage, line in zip(year.listed, lines, strict=True):
-        meetings = [(meeting.title, meeting_url(meeting)) for meeting in desk.meetings if stage == Stage.MEETING]
-        pages, papers = links(stage, "desk") + meetings, links(stage, "papers")
-        pages += publication if stage == told_in else []
-        rows.append(
-            StageRow(
-                pages=pages, papers=papers, is_one_step=known_stages(year.plan.process)[stage].has_own_record, **line
-            )
-        )
-    linked: set[Link] = set()
-    # A page that several stages share is listed only under the first unfinished one.
-    for row in sorted(rows, key=lambda row: row.state == "done"):
-        row.pages[:] = [link for link in row.pages if link not in linked]
-        linked.update(row.pages)
-    return rows
+    in_menu = {stage.menu.page for stage in stages_of(plan)}
+    pages = [page for page in _declared(year, "desk") if page.name not in in_menu]
+    publication = [PUBLICATION] if rules_of(plan).published_later else []
+    return StageLinks(links((*pages, *publication)), links(_declared(year, "papers")))
+
+
+def _declared(year: Year, attribute: str) -> list[DeskPage]:
+    """Return what the steps of the plan's stages declare under this name, in their order, each once."""
+    steps = (node for node in nodes_in_order(flow_of(year.plan)) if getattr(node, "stage", "") in year.listed)
+    return list(dict.fromkeys(page for step in steps for page in getattr(step, attribute)))
 
 
 def _figures(year: Year, desk: Desk) -> dict[str, int]:

@@ -7,8 +7,7 @@ from datetime import date
 from functools import cache
 from typing import Any
 
-from django.db.models import CharField, Count, Exists, Expression, Min, OuterRef, Q, QuerySet, Value
-from django.db.models.functions import Cast, Concat
+from django.db.models import Count, Exists, Expression, Min, OuterRef, Q, QuerySet, Value
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
@@ -41,7 +40,7 @@ from workflows.overview.inbox import SOON, TodoRow, asked_for, collections_of, l
 from workflows.overview.own_turn import OwnTurn, own_turns
 from workflows.overview.reminding import last_reminded
 from workflows.overview.waiting import Waiting, awaited_by, todos_seen_by, waiting_for
-from workflows.overview.year import Year, stages_asked, steps_with_days
+from workflows.overview.year import Year, period_of_plan, stages_asked, steps_with_days
 from workflows.overview.year_charts import YearCharts
 
 SHOWN = 7  # lines shown at first; the rest are collapsed
@@ -419,7 +418,7 @@ def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> Qu
 @cache  # caches the queryset, which is slow to build, and never its results
 def _open_plans() -> QuerySet[Plan]:
     items = Item.objects.filter(assessment__plan=OuterRef("pk"), escalated_at__isnull=False)
-    outlived = Todo.objects.filter(period=Concat(Value("plan:"), Cast(OuterRef("pk"), CharField())))
+    outlived = Todo.objects.filter(period=period_of_plan(OuterRef("pk")))
     own = Plan.objects.exclude(state__in=(PlanState.SENT_DOWN, PlanState.CANCELLED))
     own = own.annotate(to_publish=Exists(publishable().filter(assessment__plan=OuterRef("pk"))))
     is_open_year = ~Q(state=PlanState.FINISHED) & ~Q(process__in=NO_YEAR)

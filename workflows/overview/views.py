@@ -36,7 +36,7 @@ from workflows.deployment import is_deploying, unfinished_deployment
 from workflows.health import health_checks, overdue_backup, slow_checks
 from workflows.overview.chart import draw
 from workflows.overview.confirming_date import clock_facts
-from workflows.overview.desk import desks_of, stage_rows
+from workflows.overview.desk import desks_of, stage_links
 from workflows.overview.health_of_documents import document_checks
 from workflows.overview.home import HomePage
 from workflows.overview.inbox import done_by
@@ -56,7 +56,7 @@ from workflows.processes import tasks_of
 
 @require_safe
 def my_todos(request: MemberRequest) -> HttpResponse:
-    """Show the home page: the user's to-dos in all roles, whom they are waiting for, and the year's progress."""
+    """Show the home page: the user's to-dos in all roles, and whom they are waiting for."""
     who, today = request.membership, timezone.localdate()
     if who.role == Role.AUDITOR:  # an auditor has no to-dos and reads only the audit log
         return redirect("event_log")
@@ -192,7 +192,7 @@ def year_of(request: MemberRequest, code: str) -> HttpResponse:
     shown = Year(plan, request.membership, asked, dated)
     facts = {
         "desk": desk,
-        "stages": partial(stage_rows, shown, desk) if desk else (),  # lazy, because an export does not need it
+        "links": partial(stage_links, shown, desk) if desk else None,  # lazy, because an export does not need it
         "deploying": deploying,
         "year": shown,
         "to_chase": to_chase(dated, request.membership) if dated else 0,

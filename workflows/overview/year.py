@@ -58,26 +58,39 @@ def stages_asked(plans: Sequence[Plan], todos: Iterable[Any] | None = None) -> d
     return {pk: {kinds()[kind][1] for of, kind in asked if of == period} for pk, period in periods.items()}
 
 
+def period_of_plan(plan: OuterRef) -> Concat:
+    """Return what `period_of` returns, as an expression for the plan of an outer query."""
+    return Concat(Value("plan:"), Cast(plan, CharField()))
+
+
+def of_the_stage(todos: QuerySet[Todo]) -> QuerySet[Todo]:
+    """Narrow to-dos to those of a step's stage, for a subquery on `PlanStep`. Private kinds belong to no stage."""
+    by_stage = defaultdict(list)
+    for kind, (_kind, stage) in kinds().items():
+        if stage and kind not in PRIVATE:
+            by_stage[stage].append(kind)
+    stage_of_todo = Case(*(When(kind__in=names, then=Value(stage)) for stage, names in by_stage.items()))
+    of_plan = todos.filter(period=period_of_plan(OuterRef("plan")))
+    return of_plan.alias(its_stage=stage_of_todo).filter(its_stage=OuterRef("stage"))
+
+
 def steps_with_days() -> Prefetch[Any]:
-    """Return a prefetch of a plan's steps, annotated with everything that the timeline of stages needs."""
-    return Prefetch("steps", _dated_steps())
+    """Return a prefetch of a plan's steps, as `dated_steps` annotates them."""
+    return Prefetch("steps", dated_steps())
 
 
-def _dated_steps() -> QuerySet[PlanStep]:
+def dated_steps() -> QuerySet[PlanStep]:
+    """Return the steps of all plans, annotated with everything that decides the state of their stages."""
     return _steps_asking(*((name, kind[1]) for name, kind in kinds().items())).all()
 
 
 @cache  # caches the queryset, which is slow to build, and never its results
 def _steps_asking(*stages_of_kinds: tuple[str, str]) -> QuerySet[PlanStep]:
-    by_stage = defaultdict(list)
-    for kind, stage in stages_of_kinds:
-        by_stage[stage].append(kind)
     days = ScheduleEntry.objects.filter(plan=OuterRef("plan"), stage=OuterRef("stage"))
     dated = PlanStep.objects.annotate(**{day: Subquery(days.values(day)[:1]) for day in ("starts_on", "due_on")})
-    period = Concat(Value("plan:"), Cast(OuterRef("plan"), CharField()))
-    rectifying = Todo.objects.filter(period=period, kind__in=by_stage[Stage.RECTIFICATION])
-    stage_of_todo = Case(*(When(kind__in=names, then=Value(stage)) for stage, names in by_stage.items() if stage))
-    of_stage = owed().filter(period=period).exclude(kind__in=PRIVATE).alias(its_stage=stage_of_todo)
+    rectifying = [kind for kind, stage in stages_of_kinds if stage == Stage.RECTIFICATION]
+    undated = Todo.objects.filter(period=period_of_plan(OuterRef("plan")), kind__in=rectifying, due_on=None)
+    counted = of_the_stage(Todo.objects.order_by()).values("period").annotate(count=Count("*"))
     tasks = tasks_of(OuterRef(OuterRef("plan"))).filter(flow_task__endswith=Concat(Value("."), OuterRef("name")))
     open_items = number_of(Item.objects.exclude(state__in=DONE), "assessment__plan", "plan")
     listed = Assessment.objects.filter(plan=OuterRef("plan"), participation=Participation.ACTIVE)
@@ -86,11 +99,12 @@ def _steps_asking(*stages_of_kinds: tuple[str, str]) -> QuerySet[PlanStep]:
         was_reached=Exists(tasks),
         done_on=done_on(),
         still_collects=Case(When(stage=Stage.OPINIONS, then=Exists(with_open_poster(listed))), default=False),
-        first_due=Subquery(of_stage.filter(its_stage=OuterRef("stage")).order_by("due_on").values("due_on")[:1]),
+        open_todos=Coalesce(Subquery(counted.values("count")), 0),
+        first_due=Subquery(of_the_stage(owed()).order_by("due_on").values("due_on")[:1]),
         open_items=Case(When(stage=Stage.RECTIFICATION, then=open_items), default=0),
         has_carried=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"), state=ItemState.CARRIED_OVER)),
         has_items=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"))),
-        has_undated_measure=Exists(rectifying.filter(due_on=None)),
+        has_undated_measure=Exists(undated),
     )
 
 
@@ -120,7 +134,7 @@ class Year:
     @cached_property
     def _dated_steps(self) -> list[Any]:
         is_read = all(hasattr(step, "due_on") for step in self.steps)  # prefetched by `steps_with_days`
-        return self.steps if is_read else list(_dated_steps().filter(plan=self.plan, is_taken=True))
+        return self.steps if is_read else list(dated_steps().filter(plan=self.plan, is_taken=True))
 
     @cached_property
     def steps(self) -> list[PlanStep]:
@@ -166,15 +180,14 @@ class Year:
 
     @cached_property
     def stages(self) -> list[dict[str, object]]:
-        """Return the timeline of stages. A stage is done when every deputy has passed it, and late if a to-do is."""
-        states = {stage: self._state(stage) for stage in self.listed}
+        """Return the stages for the home page and a higher congress. One is done when every deputy has passed it."""
+        states = {stage: self._state_at_home(stage) for stage in self.listed}
         return [
             {
                 "label": self._defined[stage].title,
                 "state": state,
-                "when": self._done_on(stage) if state == "done" else self._last(stage),
+                "when": self.done_on(stage) if state == "done" else self._last(stage),
                 "is_on_offer": state != "done" and not is_demanded(self.plan, stage),
-                "note": self._still_open() if (stage, state) == (Stage.RECTIFICATION, "done") else "",
             }
             for stage, state in states.items()
         ]
@@ -187,23 +200,16 @@ class Year:
             return False
         return all(stage["state"] == "done" or stage["is_on_offer"] for stage in self.stages)
 
-    def _still_open(self) -> str:
-        """Return a note for the finished rectification stage if items are open or carried over, or none was listed."""
-        if self.inside and Stage.RECTIFICATION not in self.plan.on_paper and not self._has_items:
+    def note_on(self, stage: str) -> str:
+        """Return how a finished rectification ended, if it listed no item or carried some over. Else return ""."""
+        if stage != Stage.RECTIFICATION:
+            return ""
+        step = self._dated_steps[0]  # every step carries the same annotation for the plan
+        if not step.has_items and stage not in self.plan.on_paper:
             return _("No items listed")
-        count = max((step.open_items for step in self._dated_steps), default=0) if self.inside else 0
-        if self.inside and not count and any(step.has_carried for step in self._dated_steps):
-            return _("Open items were carried over")
-        template = (
-            _("Stage over; items still open: %d") if self.rules.sign_off else _("Measures drawn up; still open: %d")
-        )
-        return template % count if count else ""
+        return _("Open items were carried over") if step.has_carried else ""
 
-    @property
-    def _has_items(self) -> bool:
-        return any(step.has_items for step in self._dated_steps)
-
-    def _done_on(self, stage: str) -> date | None:
+    def done_on(self, stage: str) -> date | None:
         """Return the day on which the stage was really done, or None if none is recorded.
 
         It is never the planned day.
@@ -225,23 +231,24 @@ class Year:
             if step.stage == stage
         )
 
-    def _state(self, stage: str) -> str:
+    def state_of(self, stage: str) -> str:
         """Return the stage's state: "next", "now", "late" or "done".
 
-        A stage with open to-dos is under way, even out of turn. Otherwise the position of the process decides.
+        A stage with open to-dos is under way, even out of turn, and late if one of them is overdue. Otherwise the
+        position of the process decides.
         """
-        last, steps = self._last(stage), [step for step in self._dated_steps if step.stage == stage]
+        steps = [step for step in self._dated_steps if step.stage == stage]
         if stage in self._asked:
-            is_past = last and last < self.today and stage not in self.plan.on_paper
-            return self._past_its_day(stage) if is_past else "now"
+            is_overdue = any(step.first_due and step.first_due < self.today for step in steps)
+            return "late" if is_overdue and stage not in self.plan.on_paper else "now"
         if any(step.still_collects for step in steps) and (self.is_passed(stage) or stage in self.plan.on_paper):
             return "now"
         defined = self._defined[stage]
-        is_done_early = stage in self.plan.on_paper or (defined.has_own_record and self._done_on(stage))
+        is_done_early = stage in self.plan.on_paper or (defined.has_own_record and self.done_on(stage))
         is_behind = self.plan.state == PlanState.FINISHED or self.is_passed(stage)
         if is_done_early or (is_behind and defined.holds_sealing):
             return "done"
-        if self.plan.state == PlanState.RUNNING and self._done_on(stage):  # done for some deputies only
+        if self.plan.state == PlanState.RUNNING and self.done_on(stage):  # done for some deputies only
             return "now"
         if (steps and steps[0].is_strict and not steps[0].was_reached) or not is_demanded(self.plan, stage):
             return "next"
@@ -249,17 +256,16 @@ class Year:
         days = self.schedule.get(stage) or (self.schedule.get(Stage.DRAFTING) if stage == Stage.REVIEW else None)
         return "now" if self._asked and days and days[0] <= self.today <= days[1] else "next"
 
-    def _past_its_day(self, stage: str) -> str:
-        """Return the state of a stage that has open to-dos after its last day.
+    def _state_at_home(self, stage: str) -> str:
+        """Return the stage's state, but "done" for a rectification whose last day has passed.
 
-        It is "late" only if a to-do is overdue, because extensions, measures and replies have their own deadlines.
+        Its open measures have later days of their own, so they do not keep the office from beginning the next year.
         """
-        if any(step.stage == stage and step.first_due and step.first_due < self.today for step in self._dated_steps):
-            return "late"
-        if stage != Stage.RECTIFICATION:
-            return "now"
-        step = self._dated_steps[0]  # every step carries the same annotation for the plan
-        return "now" if step.has_undated_measure or self.plan.is_review else "done"
+        state = self.state_of(stage)
+        if (stage, state) != (Stage.RECTIFICATION, "now") or stage not in self._asked or stage in self.plan.on_paper:
+            return state
+        is_past = (self._last(stage) or self.today) < self.today
+        return "done" if is_past and not self._dated_steps[0].has_undated_measure and not self.plan.is_review else state
 
     def _last(self, stage: str) -> date | None:
         planned = self.schedule[stage][1] if stage in self.schedule else None

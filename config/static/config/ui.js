@@ -19,6 +19,52 @@
     }
   });
 
+  // a dropdown closes on Escape, and when the reader clicks or tabs to something outside it
+  const closeDropdowns = (event) => {
+    for (const dropdown of document.querySelectorAll(".dropdown[open]")) {
+      const isInside = dropdown.contains(event.target);
+      if (event.key === "Escape" && isInside) dropdown.querySelector("summary").focus();
+      if (event.key === "Escape" || !isInside) dropdown.open = false;
+    }
+  };
+  document.addEventListener("click", closeDropdowns);
+  document.addEventListener("keyup", (event) => {
+    if (event.key === "Escape" || event.key === "Tab") closeDropdowns(event);
+  });
+
+  // a long menu shows its marked entry
+  const entries = document.querySelector(".entries");
+  const marked = entries && entries.querySelector("[aria-current]");
+  if (marked) entries.scrollTop = marked.getBoundingClientRect().bottom - entries.getBoundingClientRect().bottom + marked.offsetHeight;
+
+  // A file field speaks the browser's language, so an area in the page's language stands in its place.
+  // The field lies over the area, unseen, and takes the click and the dropped files.
+  const dropping = document.querySelector("script[data-drop]");
+  const makeDropArea = (field) => {
+    const invitation = field.multiple ? dropping.dataset.dropSeveral : dropping.dataset.drop;
+    const area = document.createElement("span");
+    area.classList.add("drop");
+    area.innerHTML = `<svg class="i" aria-hidden="true"><use href="${dropping.dataset.icons}#upload"/></svg><span></span>`;
+    const showFiles = () => {
+      area.querySelector("span").textContent = Array.from(field.files, (file) => file.name).join(" · ") || invitation;
+      area.classList.toggle("chosen", field.files.length > 0);
+    };
+    field.before(area);
+    area.append(field);
+    field.addEventListener("change", showFiles);
+    field.addEventListener("dragenter", () => area.classList.add("over"));
+    for (const end of ["dragleave", "drop"]) field.addEventListener(end, () => area.classList.remove("over"));
+    addEventListener("pageshow", showFiles); // Back brings the chosen files again
+    showFiles();
+  };
+  const makeDropAreas = () => {
+    for (const field of document.querySelectorAll(".desk input[type=file]:not([hidden])")) {
+      if (!field.closest(".drop")) makeDropArea(field);
+    }
+  };
+  makeDropAreas();
+  addEventListener("htmx:afterSwap", makeDropAreas);
+
   // a file past its limit is refused before it is sent
   document.addEventListener("change", (event) => {
     const field = event.target;
@@ -30,7 +76,7 @@
     else if (field.files.length && field.closest("[data-previews]")) field.form.querySelector("button").click();
     // a new file takes the place of the one that a refused form has kept
     if (field.multiple || !field.files.length) return;
-    for (const box of field.parentElement.querySelectorAll("[data-kept-for]")) {
+    for (const box of (field.closest(".drop") || field).parentElement.querySelectorAll("[data-kept-for]")) {
       if (box.dataset.keptFor === field.name) box.checked = false;
     }
   });
@@ -119,7 +165,7 @@
   // what is folded away on the screen belongs on the paper
   const folded = [];
   addEventListener("beforeprint", () => {
-    for (const details of document.querySelectorAll("main details:not([open])")) {
+    for (const details of document.querySelectorAll("main details:not([open]):not(.dropdown)")) {
       details.open = true;
       folded.push(details);
     }

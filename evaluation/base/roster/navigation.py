@@ -9,9 +9,9 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.base.core.pages.site_map import (
     BESIDE_NAME,
     DEPUTIES,
+    SETTINGS,
     Chapter,
     Hit,
-    MenuArea,
     add_guide,
     add_menu_entry,
     add_search,
@@ -23,7 +23,6 @@ from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.seats.holding import has_ended
 from evaluation.base.roster.seats.own_terms import own_term
-from evaluation.base.roster.states import Role
 
 LOOKUPS = (*by_name("deputy__"), "deputy__employer_title__contains", "constituency__name__mentions")
 
@@ -48,10 +47,34 @@ def hit(mandate: Mandate) -> Hit:
     return Hit(mandate.deputy.distinct_name, reverse("deputy", args=[mandate.deputy_id]), where)
 
 
-add_menu_entry(DEPUTIES, "deputies", _("Deputies"), LEADERS | OFFICE)
-add_menu_entry(MenuArea(_("Settings"), order=90), "settings", _("Settings"), {Role.ADMINISTRATOR})
+_OF_THE_ROSTER = (
+    "voters",
+    "committee",
+    "mandates",
+    "same-person",
+    "tables",
+    "imports",
+    "lists/voters",
+    "lists/committee",
+    "duty-file",
+)
+_OF_THE_SETTINGS = (
+    "people",
+    "roles",
+    "cards",
+    "congresses",
+    "departments",
+    "terms",
+    "holidays",
+    "templates",
+    "house-style",
+    "host-words",
+    "group-chats",
+    "stuck",
+)
+add_menu_entry(DEPUTIES, "deputies", _("Deputies"), LEADERS | OFFICE, paths=_OF_THE_ROSTER)
+add_menu_entry(SETTINGS, "settings", _("Settings"), OFFICE, paths=_OF_THE_SETTINGS)
 add_menu_entry(BESIDE_NAME, "choose_areas", _("More areas of work"), OFFICE, order=85)
-add_menu_entry(BESIDE_NAME, "settings", _("Settings"), {Role.ORGANISER}, order=90)
 add_search(_("Deputies"), "deputies", search, hit, order=10)
 add_guide(Chapter.START, "import-a-table", order=10, paths=["deputies", "voters", "import", "imports", "lists"])
 add_guide(Chapter.START, "set-up-accounts", order=20, paths=["people", "cards"])

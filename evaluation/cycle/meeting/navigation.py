@@ -11,11 +11,13 @@ from evaluation.base.core.pages.site_map import (
     add_guide,
     add_menu_entry,
     add_search,
+    link_stage,
 )
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import visible_to
+from evaluation.cycle.plan.states import Stage
 
 
 def search(by: Membership, typed: str) -> QuerySet[Meeting]:
@@ -27,5 +29,7 @@ def hit(meeting: Meeting) -> Hit:
 
 
 add_search(_("Meetings"), "meetings", search, hit, order=18)
-add_menu_entry(EVALUATION, "meetings", _("Meetings"), {Role.ORGANISER, Role.GROUP_LEADER, Role.TELLER}, order=50)
+STAFF = {Role.ORGANISER, Role.GROUP_LEADER, Role.TELLER}
+add_menu_entry(EVALUATION, "meetings", _("Meetings"), STAFF, order=50, stage=Stage.MEETING)
+link_stage(Stage.MEETING, paths=["meetings", "hold", "votes", "plans/-/decision"])
 add_guide(Chapter.EVALUATION, "hold-the-meeting", order=58, paths=["votes"])

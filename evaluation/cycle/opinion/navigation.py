@@ -11,6 +11,7 @@ from evaluation.base.core.pages.site_map import (
     add_guide,
     add_menu_entry,
     add_search,
+    link_stage,
 )
 from evaluation.base.core.tables import LONGEST, word_filter
 from evaluation.base.roster.models import Membership
@@ -44,3 +45,4 @@ add_menu_entry(EVALUATION, "list_opinions", LABEL, COLLECTORS, order=40, stage=S
 add_menu_entry(EVALUATION, "my_opinions", LABEL, {Role.DEPUTY}, order=40, stage=Stage.OPINIONS)
 add_search(_("Opinions collected"), "list_opinions", search, hit, order=40)
 add_guide(Chapter.EVALUATION, "collect-opinions", order=30, paths=["opinions", "posters"])
+link_stage(Stage.OPINIONS, paths=["opinions", "posters"])

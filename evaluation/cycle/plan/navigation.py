@@ -10,12 +10,14 @@ from evaluation.base.core.pages.site_map import (
     add_guide,
     add_menu_entry,
     add_search,
+    link_stage,
 )
 from evaluation.base.core.tables import by_name
 from evaluation.base.roster.accounts.audiences import LEADERS
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import assessments_opened_by
+from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.subjects import named_by_roster
 
 
@@ -43,3 +45,4 @@ add_search(_("Reporting deputies"), "list_plans", deputies, hit, order=15)
 add_search(_("Review subjects and candidate projects"), "list_plans", other_subjects, hit, order=16)
 add_menu_entry(EVALUATION, "list_plans", _("Plans"), LEADERS, order=20)
 add_guide(Chapter.EVALUATION, "draw-up-a-plan", order=10, paths=["plans"])
+link_stage(Stage.DEPLOYMENT, paths=["plans/-"])

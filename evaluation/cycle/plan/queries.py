@@ -6,7 +6,6 @@ from hashlib import sha256
 from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
-from django.db.models.expressions import Combinable
 from django.utils import timezone
 
 from evaluation.base.core.pages.per_page import once_per_page
@@ -15,7 +14,7 @@ from evaluation.base.roster.models import Congress, Membership, Term
 from evaluation.base.roster.relations import while_in_office
 from evaluation.base.roster.seats.terms import term_of_year
 from evaluation.base.roster.states import Role
-from evaluation.cycle.plan.models import Approval, Assessment, Closing, Plan, PlanStep, ScheduleEntry, SchemeText
+from evaluation.cycle.plan.models import Approval, Assessment, Closing, Plan, ScheduleEntry, SchemeText
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.parties import city_is_county
 from evaluation.cycle.plan.schemes.from_text import scheme_in
@@ -26,7 +25,6 @@ from evaluation.cycle.plan.subjects import subject_key
 from voting.models import Poll
 from voting.states import State
 
-A_YEAR = "year"  # in place of a stage, for what an office with single meetings alone has no use for
 HELPERS = frozenset({Role.COLLECTOR, Role.TELLER})  # see a plan's title but cannot open its pages
 OVERSEEING = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM})
 OPENING = OVERSEEING | {Role.GROUP_LEADER, Role.DEPUTY}
@@ -73,19 +71,6 @@ def open_plans(congress_ids: Collection[int]) -> QuerySet[Plan]:
     """Like `running_plans`, but including drafts. Earliest year first."""
     own = Plan.objects.years().select_related("congress").filter(congress__in=congress_ids)
     return own.exclude(state__in=(PlanState.SENT_DOWN, PlanState.FINISHED, PlanState.CANCELLED)).order_by("year", "pk")
-
-
-def stages_used(congress_id: int, *more: Combinable) -> QuerySet[PlanStep, Any]:
-    """Each stage and process of its published plans. `more`: further columns, to spare a page a query."""
-    steps = PlanStep.objects.filter(plan__congress=congress_id, is_taken=True, is_listed=True)
-    published = steps.exclude(plan__state__in=(PlanState.DRAFT, PlanState.CANCELLED))
-    return published.order_by().values_list("stage", "plan__process", *more).distinct()
-
-
-def stages_missing_from(used: list[tuple[Any, ...]]) -> set[str]:
-    """`used`: the rows of `stages_used`."""
-    had = {stage for stage, *_rest in used} | {A_YEAR for row in used if row[1] != Process.MEETING}
-    return {*known_stages(), A_YEAR} - had if used else set()
 
 
 def assessments_seen_by(who: Membership) -> QuerySet[Assessment]:

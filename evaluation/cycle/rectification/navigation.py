@@ -8,6 +8,7 @@ from evaluation.base.core.pages.site_map import (
     add_menu_entry,
     add_search,
     link_guide,
+    link_stage,
 )
 from evaluation.base.core.tables import word_filter
 from evaluation.base.roster.accounts.audiences import LEADERS
@@ -34,3 +35,4 @@ add_menu_entry(
 )
 add_search(_("Rectification"), "list_items", search, hit, order=50)
 link_guide("follow-up-results", paths=["rectification"])
+link_stage(Stage.RECTIFICATION, paths=["rectification", "earlier-problems"])

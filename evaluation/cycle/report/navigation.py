@@ -5,6 +5,7 @@ from evaluation.base.core.pages.site_map import (
     Chapter,
     add_guide,
     add_menu_entry,
+    link_stage,
 )
 from evaluation.base.roster.accounts.audiences import LEADERS
 from evaluation.base.roster.states import Role
@@ -19,3 +20,4 @@ add_menu_entry(
     stage=Stage.DRAFTING,
 )
 add_guide(Chapter.EVALUATION, "collect-duty-reports", order=20, paths=["reports"])
+link_stage(Stage.DRAFTING, paths=["reports", "plans/-/reports"])

@@ -45,25 +45,35 @@ class SubjectWords:
         with speaking_of(DEPUTY):  # and the language that was active comes back afterwards
             return self.get_response(request)
 
-    def process_view(self, request: HttpRequest, _view: object, _args: object, kwargs: dict[str, Any]) -> None:
-        code = kwargs.get("code") or request.GET.get("plan", "")
+    def process_view(self, request: HttpRequest, _view: object, _args: object, _kwargs: object) -> None:
         member: Any = getattr(request, "membership", None)
         if not getattr(member, "has_other_subjects", False):
             return
-        if code.isalnum():
+        if code := code_in(request):
             speak_of(subjects_behind(code))
         elif request.resolver_match and request.resolver_match.url_name in ACROSS_PLANS and member.role != Role.DEPUTY:
             speak_of(MIXED)
 
 
-def subjects_behind(code: str) -> str:
-    """Of the plan that has this code, or to which the row with this code belongs."""
+def code_in(request: HttpRequest) -> str:
+    """Return the code of the row that the page is about, from its address or from `?plan=`. It may be empty."""
+    in_path = request.resolver_match.kwargs.get("code") if request.resolver_match else ""
+    code = in_path or request.GET.get("plan", "")
+    return code if code.isalnum() else ""
+
+
+def is_behind(code: str) -> Q:
+    """Select the plan that has this code, or to which the row with this code belongs."""
     plans = (
         Assessment.objects.filter(code=code).values("plan"),
         Meeting.with_practice.filter(code=code).values("plan"),
         OpinionPoster.objects.filter(code=code).values("plan"),
         Item.objects.filter(code=code).values("assessment__plan"),
     )
-    behind = Q(Q(code=code), *(Q(pk__in=plan) for plan in plans), _connector=Q.OR)
-    plan = Plan.objects.filter(behind).first()
+    return Q(Q(code=code), *(Q(pk__in=plan) for plan in plans), _connector=Q.OR)
+
+
+def subjects_behind(code: str) -> str:
+    """Return the vocabulary of the plan behind this code."""
+    plan = Plan.objects.filter(is_behind(code)).first()
     return vocabulary_of(plan) if plan else DEPUTY

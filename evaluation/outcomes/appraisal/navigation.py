@@ -6,8 +6,10 @@ from evaluation.base.core.pages.site_map import (
     OptionalArea,
     add_guide,
     add_menu_entry,
+    link_stage,
 )
 from evaluation.base.roster.states import Role
+from evaluation.cycle.plan.states import Stage
 from evaluation.outcomes.appraisal.models import Appraisal
 
 OPTIONAL = OptionalArea(
@@ -23,6 +25,8 @@ add_menu_entry(
     {Role.ORGANISER, Role.PRESIDIUM},
     order=40,
     optional=OPTIONAL,
+    paths=("outstanding",),
     papers=("duty_file", "appraisal_sheet", "appraisal_bulletin"),
 )
 add_guide(Chapter.ALL_YEAR, "appraise-the-year", order=65, paths=["appraisals", "duty-file", "outstanding"])
+link_stage(Stage.COMMENDATION, paths=["outstanding"])

@@ -1,7 +1,7 @@
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.pages.site_map import (
-    EVALUATION,
+    DEPUTIES,
     Chapter,
     MenuArea,
     OptionalArea,
@@ -23,7 +23,7 @@ OPTIONAL = OptionalArea(
     ],
 )
 add_menu_entry(
-    MenuArea(_("Statistics"), order=65),
+    MenuArea(_("Statistics"), order=65, icon="chart"),
     "figures",
     _("Statistics"),
     {Role.ORGANISER, Role.PRESIDIUM},
@@ -32,16 +32,15 @@ add_menu_entry(
 )
 _RETURNS = ("subordinates", "annual-return", "returns")
 add_menu_entry(
-    EVALUATION,
+    MenuArea(_("Annual returns"), order=60, icon="returns"),
     "returns_home",
     _("Annual returns"),
     {Role.ORGANISER, Role.PRESIDIUM},
-    order=95,
-    paths=_RETURNS,
+    paths=(*_RETURNS, "year/-"),  # the year of a lower congress
     papers=("county_report",),
 )
 add_guide(Chapter.EVALUATION, "sum-up-the-towns", order=75, paths=_RETURNS)
 add_menu_entry(
-    EVALUATION, "term_table", _("The whole term"), {Role.ORGANISER, Role.PRESIDIUM}, order=90, papers=("term_sheet",)
+    DEPUTIES, "term_table", _("The whole term"), {Role.ORGANISER, Role.PRESIDIUM}, order=10, papers=("term_sheet",)
 )
 add_guide(Chapter.ALL_YEAR, "see-the-whole-term", order=70, paths=["term-table", "figures"])

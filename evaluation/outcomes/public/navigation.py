@@ -23,7 +23,11 @@ OPTIONAL = OptionalArea(
     ],
 )
 add_menu_entry(
-    MenuArea(_("Public pages"), order=70), "public_site", _("Public pages"), {Role.ORGANISER}, optional=OPTIONAL
+    MenuArea(_("Public pages"), order=70, icon="globe"),
+    "public_site",
+    _("Public pages"),
+    {Role.ORGANISER},
+    optional=OPTIONAL,
 )
 add_menu_entry(DEPUTIES, "contact_cards", _("Contact cards"), {Role.ORGANISER}, order=50, optional=OPTIONAL)
 add_menu_entry(BESIDE_NAME, "my_public_page", _("My public page"), {Role.DEPUTY}, order=50, optional=OPTIONAL)

@@ -36,12 +36,18 @@ OPTIONAL = OptionalArea(
         WorkPlan.objects.filter(congress=congress),
     ],
 )
-add_menu_entry(DUTIES, "activities", _("Activities"), LEADERS, order=10, optional=OPTIONAL, papers=("work_plan",))
-add_menu_entry(DUTIES, "my_duty", _("My duties"), {Role.DEPUTY}, order=20, optional=OPTIONAL)
-add_search(_("Activities"), "activities", search, hit, order=60)
-add_guide(
-    Chapter.ALL_YEAR,
-    "keep-duty-records",
-    order=10,
-    paths=["activities", "records", "participation", "my-duty", "work-plan", "calendar"],
+PATHS = ("activities", "records", "participation", "my-duty", "work-plan", "calendar", "here")
+add_menu_entry(
+    DUTIES, "activities", _("Activities"), LEADERS, order=10, optional=OPTIONAL, paths=PATHS, papers=("work_plan",)
 )
+add_menu_entry(
+    DUTIES,
+    "my_duty",
+    _("My duties"),
+    {Role.DEPUTY},
+    order=20,
+    optional=OPTIONAL,
+    paths=(*PATHS, "duty-file", "appraisals"),
+)
+add_search(_("Activities"), "activities", search, hit, order=60)
+add_guide(Chapter.ALL_YEAR, "keep-duty-records", order=10, paths=PATHS)

@@ -27,7 +27,7 @@ def hit(concern: Concern) -> Hit:
     return Hit(concern.title, reverse("concern", args=[concern.code]), concern.get_state_display())
 
 
-AREA = MenuArea(_("Stations"), order=50)
+AREA = MenuArea(_("Stations"), order=50, icon="house")
 READ_CONCERNS = {Role.ORGANISER, Role.PRESIDIUM, Role.DEPUTY, Role.KEEPER, Role.DEPARTMENT}
 
 OPTIONAL = OptionalArea(
@@ -37,6 +37,6 @@ OPTIONAL = OptionalArea(
     lambda congress: [Station.objects.filter(congress=congress)],
 )
 add_menu_entry(AREA, "stations", _("Stations"), LEADERS | {Role.DEPUTY, Role.KEEPER}, order=10, optional=OPTIONAL)
-add_menu_entry(AREA, "concerns", _("Voter opinions"), READ_CONCERNS, order=20, optional=OPTIONAL)
+add_menu_entry(AREA, "concerns", _("Voter opinions"), READ_CONCERNS, order=20, optional=OPTIONAL, paths=("slips",))
 add_search(_("Voter opinions"), "concerns", search, hit, order=30, texts=texts)
 add_guide(Chapter.ALL_YEAR, "run-a-station", order=50, paths=["stations", "concerns", "meet"])

@@ -32,7 +32,7 @@ def hit(suggestion: Suggestion) -> Hit:
     return Hit(suggestion.title, reverse("suggestion", args=[suggestion.code]), suggestion.get_state_display())
 
 
-AREA = MenuArea(_("Suggestions"), order=40)
+AREA = MenuArea(_("Suggestions"), order=40, icon="speech")
 
 OPTIONAL = OptionalArea(
     "suggestions",

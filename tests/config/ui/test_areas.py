@@ -19,6 +19,7 @@ from evaluation.work.station.models import Station
 from tests.architecture.reading import Page
 from tests.evaluation.cycle.single.typed import confirming, day, hold, sheet
 from tests.factories import make_plan
+from tests.menus import addresses_in_menu, areas_on
 from tests.people import PASSWORD, sign_in
 from voting.count.kinds import BallotSpec
 
@@ -49,14 +50,14 @@ def clerk():
 
 def shown(who):
     """The optional pages in the menu."""
-    urls = {page.url for area in menu_of(sign_in(who).get("/").wsgi_request).main for page in area.pages}
+    urls = addresses_in_menu(sign_in(who).get("/").wsgi_request)
     return {name for name in OPTIONAL if reverse(name) in urls}
 
 
 @pytest.mark.slow
-def test_a_new_office_has_three_menus_and_every_address(clerk):
+def test_a_new_office_has_four_entries_and_every_address(clerk):
     browser = sign_in(clerk)
-    assert [area.label for area in menu_of(browser.get("/").wsgi_request).main] == ["我的事项", "述职评议", "代表"]
+    assert areas_on(browser.get("/")) == ["我的事项", "述职评议", "代表", "汇总上报"]
     assert shown(clerk) == set()
     assert {browser.get(reverse(name)).status_code for name in OPTIONAL} == {200}
 
@@ -126,7 +127,7 @@ def test_hidden_areas_cost_no_query_once_there_is_a_plan(people, django_assert_n
     Station.objects.create(congress=people.town, name="青禾联络站")
     assert shown(people.insider) == {"stations", "concerns"}
     request = sign_in(people.insider).get("/").wsgi_request
-    with django_assert_num_queries(1):  # the one that asks for the stages
+    with django_assert_num_queries(2):  # those that ask for the plans and the stages
         menu_of(request)
 
 
@@ -175,9 +176,6 @@ def test_an_office_of_single_meetings_sees_the_area_that_it_ticks(clerk):
     browser = sign_in(clerk)
     hold(browser)
 
-    def top_line():
-        return [area.label for area in menu_of(browser.get("/").wsgi_request).main]
-
-    assert top_line() == ["我的事项", "会议", "更多"]
+    assert areas_on(browser.get("/")) == ["我的事项", "更多"]
     browser.post(reverse("choose_areas"), {"suggestions": "on"})
-    assert "代表建议" in top_line()
+    assert "代表建议" in areas_on(browser.get("/"))

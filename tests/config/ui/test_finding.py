@@ -21,8 +21,8 @@ OTHER_WORDS = re.compile(
 def test_statistics_public_pages_and_library_are_in_the_main_menu(people):
     menu = menu_of(sign_in(people.insider).get("/").wsgi_request)
     wanted = {"统计", "公开页面", "资料库"}
-    assert wanted <= {page.label for area in menu.main for page in area.pages}
-    assert not wanted & {page.label for page in menu.personal}
+    assert wanted <= {page.label for area in menu.areas for page in (area, *area.pages)}
+    assert not wanted & {page.label for page in menu.person.folded}
 
 
 def test_a_deputy_who_leads_a_group_writes_a_suggestion_in_one_step(people):

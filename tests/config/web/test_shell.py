@@ -3,16 +3,15 @@
 from collections.abc import Callable
 
 import pytest
-from django.http import HttpRequest
 from django.test import Client, RequestFactory
+from django.urls import reverse
 
-from config.ui import navigation, sizes
+from config.ui import sizes
 from config.web import views
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import name_office, page_before
-from evaluation.cycle.plan.models import Plan
-from tests.factories import make_plan
-from tests.people import People
+from tests.menus import addresses_in_menu, areas_on
+from tests.people import People, sign_in
 
 pytestmark = pytest.mark.django_db
 
@@ -88,45 +87,19 @@ def test_a_form_without_its_proof_is_explained() -> None:
     assert "复制" in answer.content.decode()
 
 
-def pages_of(request: HttpRequest) -> set[str]:
-    return {str(page.label) for area in navigation.menu_of(request).main for page in area.pages}
+def test_the_menu_shows_what_the_role_uses(people: People) -> None:
+    of_deputy, of_office = (
+        addresses_in_menu(sign_in(who).get("/").wsgi_request) for who in (people.deputy, people.insider)
+    )
+    assert reverse("list_reports") in of_deputy & of_office
+    assert reverse("my_duty") in of_deputy - of_office
+    assert reverse("deputies") in of_office - of_deputy
 
 
-def test_the_menu_shows_what_the_role_uses(people: People, rf: RequestFactory) -> None:
-    request = rf.get("/")
-    assert navigation.menu_of(request).main == []
-    request.__dict__["membership"] = people.deputy
-    of_deputy = pages_of(request)
-    request.__dict__["membership"] = people.insider
-    of_office = pages_of(request)
-    assert "述职报告" in of_deputy & of_office
-    assert "我的履职" in of_deputy - of_office
-    assert "代表" in of_office - of_deputy
-
-
-def test_the_pages_of_an_area_stand_beside_each_other(people: People, rf: RequestFactory) -> None:
-    for path, beside in (("/plans/new/", {"实施方案", "会议", "档案"}), ("/", set())):
-        request = rf.get(path)
-        request.__dict__["membership"] = people.insider
-        found = {str(page.label) for page in navigation.menu_of(request).beside}
-        assert found >= beside
-        assert bool(found) == bool(beside)
-    request.__dict__["membership"] = people.teller
-    assert "会议" in {str(area.label) for area in navigation.menu_of(request).main}, "the only page names its area"
-
-
-def test_the_menu_leaves_out_what_no_plan_of_the_office_has(people: People, rf: RequestFactory) -> None:
-    request = rf.get("/")
-    request.__dict__["membership"] = people.insider
-
-    def left_out() -> set[str]:
-        return {"征求意见", "整改"} - pages_of(request)
-
-    assert left_out() == set(), "no plan yet: who knows?"
-    plan = make_plan(people.town, stages=["rectification"])
-    assert left_out() == {"征求意见"}
-    Plan.objects.filter(pk=plan.pk).update(state="draft")
-    assert left_out() == set()
+def test_the_pages_of_an_area_stand_below_it_while_the_reader_is_in_it(people: People) -> None:
+    clerk, link = sign_in(people.insider), f'href="{reverse("term_change")}"'
+    assert (link in clerk.get(reverse("voter_reps")).text, link in clerk.get("/").text) == (True, False)
+    assert "会议" in areas_on(sign_in(people.teller).get("/")), "the only page names its area"
 
 
 def test_an_error_names_the_office_whose_page_it_is_though_there_are_several(

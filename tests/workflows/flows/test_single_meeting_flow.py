@@ -36,6 +36,7 @@ from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from tests.evaluation.cycle.result.sheets import signed_sheet
+from tests.menus import addresses_in_menu, areas_on, lines_on
 from tests.workflows import play
 from workflows.management.upgrading import refresh_todos
 from workflows.overview.subordinates import progress_of_subordinates
@@ -179,24 +180,26 @@ def test_meetings_beside_a_year_are_not_its_plan(town_plan, people, signed_in):
 
 @pytest.mark.slow
 def test_the_menu_of_an_office_with_meetings_alone_is_short_and_hides_nothing(people, signed_in):
-    from config.ui.navigation import menu_of  # noqa: PLC0415 - it reads what all apps have registered
-
     congress = Congress.objects.create(code="xiaohe", name="小河镇人大", level="town")
     people.insider.user.memberships.update(ended_at=timezone.now())
     clerk = Membership.objects.create(user=people.insider.user, congress=congress, role="organiser")
 
     def menu():
-        areas = menu_of(signed_in(clerk).get("/").wsgi_request).main
-        return [area.label for area in areas], {page.url for area in areas for page in area.pages}
+        home = signed_in(clerk).get("/")
+        return [*areas_on(home), *lines_on(home)], addresses_in_menu(home.wsgi_request)
 
-    _areas, everything = menu()
+    _labels, everything = menu()
     plan = held(clerk)
-    areas, pages = menu()
-    assert areas == ["我的事项", "会议", "更多"]
-    of_a_year = ("year", "list_reports", "list_opinions", "list_items", "list_archives")
-    assert everything - pages == {reverse(name) for name in of_a_year}
+    labels, addresses = menu()
+    assert labels == ["我的事项", "更多", "评议会议", "文书"]
+    of_other_stages = ("list_reports", "list_opinions", "list_results", "list_items", "list_archives")
+    assert everything - addresses == {reverse(name) for name in of_other_stages}
     add_step(plan=plan, name="archive", by=clerk)
-    assert menu()[1] - pages == {reverse("list_archives")}
+    labels, with_archive = menu()
+    assert ("上报归档" in labels, with_archive - addresses) == (
+        True,
+        {reverse("list_archives"), reverse("archive", args=[plan.code])},
+    )
 
 
 def test_an_amendment_writes_the_steps_anew(town_plan, people):

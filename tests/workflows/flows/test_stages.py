@@ -18,7 +18,7 @@ def plan_of(scheme, process):
     [
         ("town", "cycle", "实施方案 述职报告 征求意见 评议会议 结果反馈 整改 上报归档"),
         ("county", "cycle", "实施方案 述职报告 评议会议 优秀代表 上报归档"),
-        ("town", "meeting", "评议会议 上报归档"),
+        ("town", "meeting", "评议会议 结果反馈 整改 上报归档"),
         ("department", "review", "实施方案 调查研究 述职报告 征求意见 评议会议 结果反馈 整改 再次测评 上报归档"),
     ],
 )

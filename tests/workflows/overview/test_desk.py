@@ -22,6 +22,7 @@ from evaluation.cycle.result.actions import raise_objection
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.states import ResultState
 from tests.factories import make_result
+from tests.menus import lines_on
 from tests.people import People, sign_in
 from tests.todos import refresh_all
 from tests.workflows import play
@@ -172,21 +173,20 @@ def test_the_year_offers_each_page_once_and_the_clerk_not_her_own_telephone(on_p
     people.town.phone = "0300-5550118"
     people.town.save()
     page = partial(sign_in(people.insider).get, reverse("year_of", args=[on_paper.code]))
-    links = [link for row in page().context["stages"]() for link in row.pages]
-    assert len(links) == len(set(links))
+    links = [*page().context["links"]().pages, *((label, line.address) for label, line in lines_on(page()).items())]
+    assert len(links) == len({url for _words, url in links})
     assert ("咨询电话" in page().text, "咨询电话" in sign_in(people.presidium).get("/").text) == (False, True)
     play.reports_done(on_paper)
     play.meeting_held(on_paper)
-    archive = page().context["stages"]()[-2]
-    assert [words for words, _url in archive.pages] == ["封存本年档案"]
+    assert "封存本年档案" in dict(page().context["links"]().pages)
 
 
-def test_every_link_beside_a_stage_opens(on_paper: Plan, ours: Assessment, people: People) -> None:
+def test_every_link_that_a_stage_declares_opens(on_paper: Plan, ours: Assessment, people: People) -> None:
     clerk = sign_in(people.insider)
 
     def opened() -> set[str]:
-        rows = clerk.get(reverse("year_of", args=[on_paper.code])).context["stages"]()
-        links = dict(link for row in rows for link in (*row.pages, *row.papers))
+        offered = clerk.get(reverse("year_of", args=[on_paper.code])).context["links"]()
+        links = dict((*offered.pages, *offered.papers))
         answers = {words: clerk.get(url, follow=True) for words, url in links.items()}
         assert [words for words, answer in answers.items() if answer.status_code != 200] == []
         return {words for words, answer in answers.items() if "Content-Disposition" in answer}

@@ -28,12 +28,17 @@ class MenuArea:
 
     label: Promise
     order: int
+    icon: str = ""
 
 
-EVALUATION = MenuArea(pgettext_lazy("menu", "Evaluation"), order=20)
-DUTIES = MenuArea(pgettext_lazy("menu", "Duties"), order=30)
-DEPUTIES = MenuArea(_("Deputies"), order=60)
+TO_DO = MenuArea(_("To do"), order=10, icon="inbox")
+# The lists of all years. For a reader who has a current plan, they open from the plan's name.
+EVALUATION = MenuArea(pgettext_lazy("menu", "Evaluation"), order=20, icon="vote")
+DEPUTIES = MenuArea(_("Deputies"), order=25, icon="people")
+DUTIES = MenuArea(pgettext_lazy("menu", "Duties"), order=30, icon="calendar")
+SETTINGS = MenuArea(_("Settings"), order=90)  # it stands at the foot of the menu
 BESIDE_NAME = None  # pass this as the area to put an entry in the user menu
+OVERVIEW, PAPERS = "overview", "papers"  # the two lines of a plan's menu that are no stage
 
 
 @dataclass(frozen=True, eq=False)
@@ -46,14 +51,14 @@ class OptionalArea:
     data: Callable[[int], Iterable[QuerySet[Any]]]  # takes a congress ID; any row in the querysets counts as data
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class MenuEntry:
     area: MenuArea | None
     url_name: str
     label: Promise
     roles: frozenset[str]
     order: int
-    stage: str  # hidden in offices whose plans never have this stage
+    stage: str  # the stage whose rows the page lists
     optional: OptionalArea | None = None
     paths: tuple[str, ...] = ()
     papers: tuple[str, ...] = ()
@@ -109,6 +114,7 @@ class GuideEntry:
 menu_entries: list[MenuEntry] = []
 search_kinds: list[SearchKind] = []
 guide_entries: list[GuideEntry] = []
+stage_paths: dict[str, tuple[str, ...]] = {}
 guide_by_path: dict[str, str] = {}
 _ORDER = attrgetter("order")
 
@@ -127,11 +133,17 @@ def add_menu_entry(
 ) -> None:
     """Add a menu entry for these roles. The view must still check access.
 
-    The entry is also highlighted on the pages under `paths`. `papers` lists the kinds of paper that are made on this
-    page and are in no plan's catalogue.
+    The entry is also marked on the pages under `paths`, such as "voters" or "plans/-/names"; "-" stands for a code.
+    For a reader who does not work on the stage's own page, the line of `stage` in the plan's menu leads here.
+    `papers` lists the kinds of paper that are made on this page and are in no plan's catalogue.
     """
     entry = MenuEntry(area, url_name, label, frozenset(roles), order, stage, optional, paths, papers)
     insort(menu_entries, entry, key=_ORDER)
+
+
+def link_stage(stage: str, *, paths: Iterable[str]) -> None:
+    """Mark the stage's line in the plan's menu on every page under these paths."""
+    stage_paths[stage] = (*stage_paths.get(stage, ()), *paths)
 
 
 def optional_areas() -> list[OptionalArea]:

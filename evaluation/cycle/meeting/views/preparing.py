@@ -60,6 +60,7 @@ from evaluation.cycle.meeting.views.common import Page, meeting_of
 from evaluation.cycle.meeting.views.sheet import SHEET, pressed_there
 from evaluation.cycle.meeting.wording import WORDING, default_sentence
 from evaluation.cycle.plan.papers.registry import meeting_papers
+from evaluation.cycle.plan.queries import counting_in, plans_seen_by
 from evaluation.cycle.plan.states import PlanState, Process
 from voting.models import Poll
 from voting.states import BEFORE_OPENING
@@ -67,12 +68,17 @@ from voting.states import BEFORE_OPENING
 
 @require_safe
 def meetings(request: MemberRequest) -> HttpResponse:
-    member = request.membership
-    table = MeetingsTable(visible_to(member).order_by("-starts_at", "-pk"))
+    """List the meetings. With `?plan=` it is the page of that plan's stage, and lists and begins its meetings only."""
+    member, code = request.membership, request.GET.get("plan", "")
+    plan = plans_seen_by(member).filter(congress=member.congress_id, code=code).first() if code.isalnum() else None
+    listed = visible_to(member).filter(plan__in=counting_in(plan)) if plan else visible_to(member)
+    table = MeetingsTable(listed.order_by("-starts_at", "-pk"))
     facts: dict[str, object] = {"may_create": CREATE.role_may(member), "may_record": records_held_meetings(member)}
+    facts["plan"] = plan
+    facts["in_plan"] = f"?plan={plan.code}" if plan and plan.state == PlanState.RUNNING else ""
     facts["may_word"] = WORD_HOST.may(member, member.congress)
     if facts["may_create"]:  # the to-dos of a round lead here, also once its meeting has been created
-        own = visible_to(member).filter(leader(member), state__in=NOT_OVER, plan__state=PlanState.RUNNING)
+        own = listed.filter(leader(member), state__in=NOT_OVER, plan__state=PlanState.RUNNING)
         facts["unfinished"] = own.exclude(plan__process=Process.MEETING).order_by("starts_at", "pk").first()
     return render_list(request, table, "meeting/meetings.html", facts)
 

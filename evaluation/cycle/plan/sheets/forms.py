@@ -67,6 +67,7 @@ class SheetRow(forms.Form):
         self.below: str = ""
         """Text, or safe HTML, that stands under the row at its full width."""
         self.is_unfolded = False
+        self.text_beside = ""  # HTML that is read beside the rows, such as a report
         """Whether its folded cells are in view from the start, because one of them matters."""
         self.show(**{name: "" for name, field in self.fields.items() if isinstance(field, KnownCell)})
         self.prepare()
@@ -164,6 +165,11 @@ class Sheet(forms.Form):
         if self.blank_rows:
             sent = {int(new[1]) for name in self.data if (new := _NEW_ROW.match(name))}
             self.rows += [self.row_class(self, f"new{number}") for number in sorted({*range(self.blank_rows), *sent})]
+
+    @property
+    def texts(self) -> list[str]:
+        """Return the texts that are read beside the rows, in their order."""
+        return [row.text_beside for row in self.rows if row.text_beside]
 
     def prepare(self) -> None:
         """Change `fields` and `columns` for this plan, before the rows are made."""

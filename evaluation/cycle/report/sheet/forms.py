@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html, linebreaks
 from django.utils.safestring import SafeString
-from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext, pgettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.merging import proposed
@@ -70,7 +70,7 @@ class _ReportRow(SheetRow):
         file = self.sheet.dropped.proposed.get(self.item.pk)
         link = format_html('<a href="{}">{}</a>', reverse("report", args=[about.code]), about.subject.name)
         seen = format_html('<input type="hidden" name="{}" value="{}">', self.add_prefix("seen"), entry.stamp)
-        self.show(about=link, words=format_html("{}{}", self._length_shown(file), seen))
+        self.show(about=link)
         if file:
             self.initial["received"] = proposed(file.pk)
         elif not entry.may_record:
@@ -81,7 +81,8 @@ class _ReportRow(SheetRow):
             self.show(decision=self._as_reviewed(), remarks="")
         if "day" in self.fields and not (entry.may_record or entry.may_review):
             self.show(day=timezone.localdate(entry.version.saved_at) if entry.version else "")
-        self._put_text_below(file)
+        self._show_text(file)
+        self.show(words=format_html("{}{}{}", self._length_shown(file), self._link_to_text(), seen))
 
     def _as_received(self) -> str:
         version = self.entry.version
@@ -111,7 +112,7 @@ class _ReportRow(SheetRow):
         marked = format_html(' <span class="state late">{}</span>', _in_brief(fault)) if fault else ""
         return format_html('<span class="nowrap">{}</span>{}', shown, marked)
 
-    def _put_text_below(self, file: ReportFile | None) -> None:
+    def _show_text(self, file: ReportFile | None) -> None:
         """What the reader is to decide on and has not entered is open; a dropped file is there to look into."""
         version = self.entry.version
         if version is None:
@@ -124,15 +125,21 @@ class _ReportRow(SheetRow):
             return
         self.sheet.texts_shown += 1
         if self.sheet.texts_shown <= _MOST_TEXTS:
-            self.below = format_html(
-                "<details{}><summary>{}</summary><article>{}</article>{}</details>",
+            self.text_beside = format_html(
+                '<details{}><summary id="{}">{}</summary><article>{}</article>{}</details>',
                 " open" if version and not version.recording_id else "",
+                self.add_prefix("text"),
                 gettext("Text of %(name)s") % {"name": file or self.item.assessment.subject.name},
                 SafeString(linebreaks(text, autoescape=True)),
                 self._link_to_review() if version else "",
             )
         elif version:
             self.initial["decision"], self.below = proposed(_LATER), self._link_to_review()
+
+    def _link_to_text(self) -> str:
+        if not self.text_beside:
+            return ""
+        return format_html(' <a href="#{}">{}</a>', self.add_prefix("text"), pgettext("link to a report", "Text"))
 
     def _link_to_review(self) -> str:
         address = reverse("review_report", args=[self.item.assessment.code])

@@ -32,7 +32,7 @@ from tests.evaluation.cycle.rectification.test_wording_in_papers import text_of
 from tests.factories import make_assessment, make_plan
 from tests.people import People, sign_in
 from workflows.deployment import deploy_some
-from workflows.overview.year import Year
+from workflows.overview.stage_progress import progress_of
 
 
 @pytest.mark.slow
@@ -153,7 +153,7 @@ def test_a_year_whose_items_were_carried_over_does_not_call_them_done(item, peop
     following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
     carry_over_items(assessments=[following], by=people.insider)
     plan.state = "finished"
-    assert "未办结事项已转入以后年度" in [stage["note"] for stage in Year(plan, people.insider).stages]
+    assert progress_of(plan, people.insider)["rectification"].note == "未办结事项已转入以后年度"
 
 
 @pytest.mark.slow

@@ -16,21 +16,35 @@
   const columnOf = (control) => headings.findIndex((_heading, column) => cellOf(control.closest("tbody"), column).contains(control));
   const isBlank = (row) => "new" in row.dataset && controlsOf(row).every((box) => box.type === "checkbox" || !box.value);
 
-  function fit(areas) {
+  // Nothing is cut off: a text area grows, and a line that is too long for its box stands whole below it.
+  const TYPED = "textarea, input[type=text]";
+  function fit(boxes) {
+    const areas = boxes.filter((box) => box.tagName === "TEXTAREA");
+    const lines = boxes.filter((box) => box.tagName === "INPUT");
     for (const area of areas) area.style.height = "";
     const heights = areas.map((area) => area.scrollHeight + area.offsetHeight - area.clientHeight);
+    const cutOff = new Set(lines.filter((line) => line.scrollWidth > line.clientWidth + 1));
     areas.forEach((area, place) => { if (area.value) area.style.height = `${heights[place]}px`; });
+    for (const line of lines) {
+      if (cutOff.has(line)) line.parentElement.dataset.whole = line.value;
+      else delete line.parentElement.dataset.whole;
+    }
   }
-  const fitAll = () => fit([...table.querySelectorAll("textarea")]);
+  const fitAll = () => fit([...table.querySelectorAll(TYPED)]);
 
   function unfold(row, isOpen) {
     foldOf(row).toggleAttribute("data-open", isOpen);
     row.querySelector("[aria-expanded]").setAttribute("aria-expanded", isOpen);
-    fit([...foldOf(row).querySelectorAll("textarea")]);
+    fit([...foldOf(row).querySelectorAll(TYPED)]);
   }
   table.dataset.folds = ""; // without this script all cells are in view
   table.addEventListener("click", ({ target }) => {
     if (target.matches("[aria-expanded]")) unfold(target.closest("tbody"), target.getAttribute("aria-expanded") === "false");
+  });
+  // the link in a row also unfolds its text beside the rows
+  table.addEventListener("click", ({ target }) => {
+    const summary = target.hash && document.getElementById(target.hash.slice(1));
+    if (summary && summary.closest(".reading")) summary.parentElement.open = true;
   });
   // nothing that was pasted or brought back stays out of sight
   table.addEventListener("input", ({ target }) => {
@@ -67,7 +81,7 @@
   const unfitted = new Set(); // measured once for all the cells of a paste
   table.addEventListener("input", ({ target }) => {
     if (target.closest("tbody") === table.lastElementChild) addRow();
-    if (target.tagName !== "TEXTAREA") return;
+    if (!target.matches(TYPED)) return;
     if (!unfitted.size) {
       Promise.resolve().then(() => {
         fit([...unfitted]);
@@ -114,7 +128,7 @@
     const command = event.ctrlKey || event.metaKey;
     if (event.key === "Enter" && command) {
       event.preventDefault();
-      (form.querySelector(".actions .primary") || form.querySelector(".actions button")).click();
+      (form.querySelector(".save-bar .primary") || form.querySelector(".save-bar button")).click();
       return;
     }
     const row = control.closest(".grid > tbody");

@@ -1,0 +1,53 @@
+"""Reads the menu of a page as its reader sees it."""
+
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+from django.urls import resolve
+from lxml import etree
+
+from config.ui.navigation import menu_of
+
+
+class MenuLine(NamedTuple):
+    state: str
+    note: str
+    address: str
+
+    @property
+    def route(self):
+        return resolve(urlsplit(self.address).path).url_name
+
+
+def lines_in(root):
+    """Return the lines of the current plan in a parsed page, by their labels."""
+    links = root.xpath("//nav[@class='menu']//details[contains(@class, 'plans')]/following-sibling::ul[1]/li/a")
+    return {
+        link.xpath("string(span[@class='label'])"): MenuLine(
+            link.get("data-state", ""), link.xpath("string(small)"), link.get("href")
+        )
+        for link in links
+    }
+
+
+def lines_on(answer):
+    return lines_in(etree.HTML(answer.text))
+
+
+def areas_on(answer):
+    """Return the labels of the to-dos and of the areas below the plan."""
+    root = etree.HTML(answer.text)
+    return root.xpath("(//div[@class='entries']/ul[1] | //div[@class='areas']/ul)/li/a/span[@class='label']/text()")
+
+
+def addresses_in_menu(request):
+    """Return every address that the menu offers, also in an area or a fold that is not open."""
+    menu = menu_of(request)
+    shown = (*menu.first, *menu.lines, *menu.areas, *menu.last, *([menu.plan] if menu.plan else []))
+    return {item.url for entry in shown for item in (entry, *entry.pages, *entry.folded) if item.url}
+
+
+def marked_on(answer):
+    """Return the labels of the entries that are marked."""
+    marked = etree.HTML(answer.text).xpath("//nav[@class='menu']//*[@aria-current='page']")
+    return [entry.xpath("string(span[@class='label'])") or entry.xpath("string()") for entry in marked]

@@ -1,0 +1,77 @@
+"""How far each stage of a plan has come, as one reader's menu shows it. One query reads all stages."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import Any
+
+from django.db.models import Prefetch, Subquery, prefetch_related_objects
+
+from evaluation.base.core.todos import owed
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.queries import OVERSEEING
+from workflows.overview.inbox import asked_for
+from workflows.overview.year import Year, dated_steps, of_the_stage
+
+
+@dataclass(frozen=True, slots=True)
+class StageProgress:
+    """The progress of one stage.
+
+    - `state` is "next", "now", "late" or "done".
+    - `day` is the day on which it was done, or else the next day on which something of it is due.
+    - `left` counts its open to-dos about single deputies or items.
+    - `note` says how it ended, where “done” would mislead.
+    """
+
+    state: str
+    day: date | None
+    left: int = 0
+    note: str = ""
+
+    @classmethod
+    def of_several(cls, stages: Sequence[StageProgress]) -> StageProgress:
+        """Return the progress of stages that share a line. It is done only when all of them are."""
+        unfinished = [stage for stage in stages if stage.state != "done"]
+        if not unfinished:
+            return max(stages, key=lambda stage: stage.day or date.min)
+        states = {stage.state for stage in stages}
+        state = "late" if "late" in states else "next" if states == {"next"} else "now"
+        first_day = min((stage.day for stage in unfinished if stage.day), default=None)
+        return cls(state, first_day, sum(stage.left for stage in unfinished))
+
+
+def progress_of(plan: Plan, reader: Membership) -> dict[str, StageProgress]:
+    """Return the progress of each stage that the plan lists, by its key.
+
+    Whoever oversees the plan sees everybody's counts and delays. A deputy or a group leader sees only their own.
+    """
+    steps = dated_steps()
+    if reader.role not in OVERSEEING:
+        own = of_the_stage(owed().filter(asked_for(reader)))
+        steps = steps.annotate(own_due=Subquery(own.order_by("due_on").values("due_on")[:1]))
+    prefetch_related_objects([plan], Prefetch("steps", steps))
+    taken: list[Any] = [step for step in plan.steps.all() if step.is_taken]
+    year = Year(plan, reader, {step.stage for step in taken if step.open_todos})
+    first_steps = {step.stage: step for step in reversed(taken)}
+    seen = _of_everybody if reader.role in OVERSEEING else _of_the_reader
+    return {stage: seen(year, first_steps[stage]) for stage in year.listed}
+
+
+def _of_everybody(year: Year, step: Any) -> StageProgress:
+    """Return the progress of the stage that begins with this step."""
+    state = year.state_of(step.stage)
+    if state == "done" and step.open_items:
+        return StageProgress("now", None, step.open_items)
+    if state == "done":
+        return StageProgress(state, year.done_on(step.stage), note=year.note_on(step.stage))
+    left = (step.open_items or step.open_todos) if step.asks else 0
+    return StageProgress(state, step.first_due or step.due_on, left)
+
+
+def _of_the_reader(year: Year, step: Any) -> StageProgress:
+    if step.own_due:
+        return StageProgress("late" if step.own_due < year.today else "now", step.own_due)
+    whole = replace(_of_everybody(year, step), left=0, note="")
+    return replace(whole, state="now", day=None) if whole.state in {"now", "late"} else whole

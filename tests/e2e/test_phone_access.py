@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.http import HttpRequest
 from django.utils import timezone
 
 from evaluation.base.core.installation import phone_access
@@ -36,7 +37,9 @@ def test_the_page_of_the_cards_leads_to_the_opening_and_back(request, people, sc
     assert phone_access.openings() == []
 
 
-def test_a_helper_signs_in_through_the_phone_access_of_a_meeting(desk, phone, people, monkeypatch):
+def test_a_helper_signs_in_through_the_phone_access_of_a_meeting(
+    desk, phone, people, monkeypatch, settings, live_server
+):
     starts_at = timezone.now() + timedelta(minutes=1)
     meeting = Meeting.objects.create(plan=make_plan(people.town), title="述职评议会", starts_at=starts_at)
     clerk = desk(people.insider).opens(f"/meetings/{meeting.code}/hall/")
@@ -49,7 +52,14 @@ def test_a_helper_signs_in_through_the_phone_access_of_a_meeting(desk, phone, pe
     monkeypatch.setattr(
         phone_access, "came_by_phone_access", lambda _request: True
     )  # a browser cannot choose its address
-    monkeypatch.setattr("config.web.phone_access._needs_card", lambda *_page: False)  # the live server has no https
+    second_port = f"{live_server.url}/help/?instead-of="  # the live server has none
+    monkeypatch.setattr(phone_access, "https_origin", lambda _request: second_port)
+    scanned = phone().opens(f"/enter/#{secret}").sees("微信").page
+    scanned.get_by_text("继续登录").click()
+    scanned.wait_for_url(lambda url: url == f"{second_port}/enter/#{secret}")
+
+    monkeypatch.setattr(HttpRequest, "is_secure", lambda _request: True)
+    settings.CSRF_TRUSTED_ORIGINS = [live_server.url]
     helper = phone().opens("/").sees("补发卡片")
     helper.opens(f"/enter/?next=/meetings/{meeting.code}/run/#{secret}").presses("登录").sees("签到")
     helper.opens(f"/meetings/{meeting.code}/desk/").sees("签到")

@@ -41,7 +41,7 @@ class County:
     def __init__(self):
         self.heard = {office.name: [] for office in OFFICES}
         self.in_totals, self.sent, self.count = {TOWNS[1].name}, [], 0
-        self.is_warned = False
+        self.is_warned = self.withholds = False
 
     def change(self, what, office, level, count):
         if what == "strikes off":
@@ -71,7 +71,7 @@ class County:
         own = self.heard[COUNTY.name]
         lower = tuple(OfficeRow(town, self.return_of(town)) for town in TOWNS)
         year = OwnYear(Contents(COUNTY.name, 2026), Results(private=own))
-        account = Account(COUNTY, 2026, lower, year, None, sent=tuple(self.sent))
+        account = Account(COUNTY, 2026, lower, year, None, sent=tuple(self.sent), withholds_corrections=self.withholds)
         account = replace(account, own=None) if paper == "report on the towns" else account
         leaving = account.leaving(with_names=paper == "return with names")
         if paper == "report upward":  # of one plan among the county's own
@@ -131,13 +131,15 @@ def test_the_search_finds_what_two_and_three_totals_give_away():
     assert found_by_subtraction([0b000_111, 0b111_111], 0, 6) == []
 
 
-def gives_nothing_away(year):
+def gives_nothing_away(year, *, withholds=False):
     county, figures, named = County(), [], 0
+    county.withholds = withholds
     for changes, paper in year:
         for change in changes:
             county.change(*change)
         in_totals, by_name = county.sends(paper)
-        if county.is_warned:  # names that she asks for are not withheld: its page says what they would tell
+        if county.is_warned:  # she has chosen to send the names, knowing what they tell
+            assert not withholds
             break
         figures, named = [*figures, *in_totals], named | by_name
     for known in (0, named):
@@ -148,6 +150,12 @@ def gives_nothing_away(year):
 @given(YEAR)
 def test_no_subtraction_between_the_papers_of_a_year_finds_one_or_two_deputies(year):
     gives_nothing_away(year)
+
+
+@settings(max_examples=60, deadline=None)
+@given(YEAR)
+def test_an_office_that_always_withholds_corrections_tells_nothing_by_its_names_either(year):
+    gives_nothing_away(year, withholds=True)
 
 
 def hears(count, level):
@@ -189,6 +197,18 @@ def test_the_clerk_is_warned_just_where_names_would_leave_one_or_two_of_an_earli
         county.change("strikes off", COUNTY, "city", 1)
     _none, named = county.sends("return with names")
     assert (found_by_subtraction(figures, named, county.count), county.is_warned) == (found, bool(found))
+
+
+@pytest.mark.parametrize("struck_off", [1, 2])
+def test_new_names_that_would_tell_are_withheld_if_the_clerk_chooses_so(struck_off):
+    county = County()
+    county.withholds = True
+    county.change("hears", COUNTY, "city", 6)
+    before, _nobody = county.sends("summary")
+    for _deputy in range(struck_off):
+        county.change("strikes off", COUNTY, "city", 1)
+    after, named = county.sends("return with names")
+    assert (named, county.is_warned, found_by_subtraction([*before, *after], 0, county.count)) == (0, False, [])
 
 
 @settings(max_examples=40, deadline=None)

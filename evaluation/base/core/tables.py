@@ -30,6 +30,7 @@ from operator import or_
 from typing import TYPE_CHECKING, Any, ClassVar, TypeGuard, cast
 
 import django_tables2
+from django.contrib import messages
 from django.core.paginator import Paginator
 from django.db.models import CharField, Count, OrderBy, OuterRef, Q, QuerySet, Subquery, TextField
 from django.db.models.functions import Coalesce
@@ -41,13 +42,14 @@ from django.utils import timezone, translation
 from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
+from django.utils.translation import gettext
 from django.utils.translation import gettext as _
 
 from documents.downloads import download
 from documents.spelling import comparable
 from documents.tables import MEDIA_TYPE, Sheet, Value, to_xlsx
 from evaluation.base.core.lists.cells import exportable, percent_of, values_of
-from evaluation.base.core.lists.columns import Offer, choice_page, columns_asked
+from evaluation.base.core.lists.columns import Offer, choice_page, columns_asked, is_choosing, is_for_another_platform
 from evaluation.base.core.lists.long_exports import leave_to_worker
 from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.core.lists.natural_order import Natural, any_numerals
@@ -141,6 +143,7 @@ class Table(django_tables2.Table):
     has_title_row = False  # for a list that is printed and signed: Excel gets a title row and no empty columns
     excel_address = ""  # the URL of the export view, if it is not the page's own
     optional: Sequence[str] = ()  # columns that are exported only if the office chooses them, and never shown
+    confidential: Q | None = None  # selects the rows that an export for another platform leaves out
     exported: Sequence[str] = ()  # the columns of the export in progress, which `complete` may read
     per_page = 50
     # The CSS classes for phones: "cards brief" puts a row's values on one line; "cards brief named" adds headings.
@@ -246,6 +249,7 @@ def render_list(
     if "sort" in request.GET:
         table.order_by = request.GET["sort"]
     if excel and wants_excel(request):
+        _leave_out_confidential(request, table)
         return leave_to_worker(request, str(table.title), table.data.data) or table_as_excel(request, table)
     if typed and table.search and (texts := table.text_search(typed)):
         table.search_is_cut = texts.is_cut()
@@ -255,6 +259,16 @@ def render_list(
     table.page = table.paginator.get_page(request.GET.get("page"))
     table.page.object_list.data = _completed(table, table.page.object_list.data)
     return render(request, template, {"table": table, **(context or {})})
+
+
+def _leave_out_confidential(request: HttpRequest, table: Table) -> None:
+    """Keep confidential rows out of a file for another platform. The page before the file says how many they are."""
+    if table.confidential is None or not is_for_another_platform(request):
+        return
+    rows = table.data.data
+    if is_choosing(request) and (count := rows.filter(table.confidential).count()):
+        messages.info(request, gettext("Confidential rows that this file leaves out: %(count)s.") % {"count": count})
+    table.data.data = rows.exclude(table.confidential)
 
 
 def table_as_excel(request: HttpRequest, table: Table) -> HttpResponse:

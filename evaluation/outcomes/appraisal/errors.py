@@ -44,6 +44,20 @@ class Undecided(Incomplete):
     now = _("Select “Decide these cases”, then finalise it.")
 
 
+class RevealsResults(Refusal):
+    code = "appraisal.reveals_results"
+    what = _("The totals would reveal private results.")
+    why = _("Fewer than three private results are in the average, which others can work out from their own total.")
+    now = _("In the appraisal rules, appraise deputies without a turn by the other sources, or say that they may know.")
+
+
+class TotalHeldBack(Refusal):
+    code = "appraisal.total_held_back"
+    what = _("Your scores cannot be shown yet.")
+    why = _("The office has yet to decide how deputies without a turn to report are appraised.")
+    now = _("Ask the office, or look again later.")
+
+
 class BadTable(Refusal):
     code = "appraisal.bad_table"
     status = 422

@@ -26,6 +26,7 @@ class Appraisal(models.Model):
     check_answers = models.CharField(max_length=300, blank=True, default="", db_default="")
     data = models.JSONField()  # parsed by `schemes.scheme_from`
     # The key "unreported" maps a mandate's ID to how the office counts that deputy's missed report.
+    # The key "may_be_known" lists the mandates whose private results the office allows the totals to reveal.
     decisions = models.JSONField(default=dict, db_default={}, blank=True)
     state = models.CharField(max_length=10, choices=AppraisalState, default=AppraisalState.OPEN)
     worked_out_at = models.DateTimeField(null=True)  # when the rows were last calculated

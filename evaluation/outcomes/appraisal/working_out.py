@@ -1,7 +1,7 @@
 """Calculates appraisal results and stores them, so that pages stay fast with ten thousand deputies."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import Any
@@ -17,7 +17,10 @@ from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.base.roster.seats.changes import SeatChange
 from evaluation.base.roster.seats.holding import end_of
 from evaluation.base.roster.seats.levels import precedence
-from evaluation.base.roster.seats.reported import Origin
+from evaluation.base.roster.seats.reported import Origin, Report
+from evaluation.cycle.result.held_reports import result_of
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.queries import public_results
 from evaluation.outcomes.appraisal.honours import award
 from evaluation.outcomes.appraisal.marks import Marks, counted_reports
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Exemption, YearOutcome
@@ -26,6 +29,7 @@ from evaluation.outcomes.appraisal.queries import free_term, has_left
 from evaluation.outcomes.appraisal.rules import (
     CONVERTED,
     NOT_APPRAISED,
+    PUBLIC_RESULT,
     RECORDS,
     RESULT,
     VETOED,
@@ -122,11 +126,13 @@ def work_out(appraisal: Appraisal) -> None:
     seats: defaultdict[int, list[Mandate]] = defaultdict(list)  # a deputy of two levels is appraised once
     for mandate in mandates:
         seats[mandate.deputy_id].append(mandate)
-    scores, without_votes = _scores(appraisal, mandates)
+    reports = counted_reports(year, mandates) if scheme.weighs(RESULT) else []
+    scores, without_votes = _scores(appraisal, mandates, reports)
     earlier = poor_years(mandates.values("pk"), year)
     average = (
         _average([of[RESULT] for of in scores.values() if RESULT in of]) if scheme.without_turn == "average" else None
     )
+    in_public = _with_public_results(reports) if average is not None else set()
     decided = {exemption.mandate_id: exemption for exemption in appraisal.exemptions.all()}
     owing = owing_a_report(appraisal, mandates) if scheme.asks_if_due and scheme.weighs(RESULT) else set()
     rows, given = [], _given_points(appraisal)
@@ -152,6 +158,8 @@ def work_out(appraisal: Appraisal) -> None:
         rows.append(_appraised(row, scheme, of, needed, earlier.get(mandate.pk, [])))
         if mandate.deputy_id in without_votes and (row.averaged or RESULT not in of):
             row.scores[WITHOUT_VOTES] = True
+        if mandate.deputy_id in in_public:
+            row.scores[PUBLIC_RESULT] = True
         if of.get(RECORDS, earned) != earned:
             row.scores[CONVERTED] = _conversion(earned, mandate, year)
         row.talk |= not row.exempt and any(score.talk for score in counted)  # the points table asks for one
@@ -234,14 +242,24 @@ def _average(scores: Collection[Decimal]) -> Decimal | None:
     return sum(scores, Decimal(0)) / len(scores) if scores else None
 
 
-def _scores(appraisal: Appraisal, mandates: QuerySet[Mandate]) -> tuple[defaultdict[int, Scores], set[int]]:
+def _with_public_results(reports: Sequence[Report]) -> set[int]:
+    """Return the deputies all of whose results are public. An imported or returned result is private."""
+    held = [result.pk for report in reports if (result := result_of(report))]
+    public = set(Result.objects.filter(public_results(), pk__in=held).values_list("pk", flat=True))
+    private = (report for report in reports if not (result := result_of(report)) or result.pk not in public)
+    return {report.deputy_id for report in reports} - {report.deputy_id for report in private}
+
+
+def _scores(
+    appraisal: Appraisal, mandates: QuerySet[Mandate], reports: Sequence[Report]
+) -> tuple[defaultdict[int, Scores], set[int]]:
     """Return each mandate's mark and imported scores, and the deputies whose file gives a grade but no votes."""
     scores: defaultdict[int, Scores] = defaultdict(dict)
     sources = {source.key for source in appraisal.scheme.sources}
     results: defaultdict[int, list[Decimal]] = defaultdict(list)
     without_votes = set()
     marks = Marks(appraisal.congress_id, appraisal.year)
-    for report in counted_reports(appraisal.year, mandates) if RESULT in sources else ():
+    for report in reports:
         if (mark := marks.of(report)) is not None:
             results[report.mandate_id].append(mark)
         elif report.origin != Origin.HELD:

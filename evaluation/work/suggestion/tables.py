@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
@@ -32,6 +32,7 @@ class SuggestionsTable(Table):
     list_key = "suggestion.suggestions"
     title = _("Suggestions")
     search = ("search_text",)
+    confidential = Q(is_confidential=True)
     looks = "cards brief named"
     name = Column(_("Title"), accessor="title", linkify=("suggestion", [A("code")]))
     kind = Column(_("Submission type"), accessor="kind", visible=False)
@@ -85,6 +86,7 @@ class PromisesTable(Table):
     list_key = "suggestion.promises"
     title = _("Promises")
     search = ("text__contains", "case__title__contains", "lead__mentions")
+    confidential = Q(case__suggestion__is_confidential=True)
     text = Column(_("Promised action"), linkify=("suggestion", [A("case__code")]))
     of = Column(_("Suggestion"), accessor="case__title")
     lead = Column(_("Handling unit"), order_by="lead")

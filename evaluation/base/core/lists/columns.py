@@ -92,6 +92,11 @@ def is_choosing(request: HttpRequest) -> bool:
     return _requesting_congress(request, "choose") is not None
 
 
+def is_for_another_platform(request: HttpRequest) -> bool:
+    """Return whether the request asks for the file with the chosen columns, or for the page that leads to it."""
+    return is_choosing(request) or _requesting_congress(request, "chosen") is not None
+
+
 def choice_page(request: HttpRequest, offer: Offer) -> HttpResponse | None:
     """Return the page for choosing columns if the request asks for it; otherwise None."""
     congress_id = _requesting_congress(request, "choose")

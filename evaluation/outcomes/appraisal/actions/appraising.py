@@ -14,6 +14,7 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Congress, Membership, Term
 from evaluation.base.roster.seats.terms import terms_in
+from evaluation.outcomes.appraisal.disclosure import check_disclosure
 from evaluation.outcomes.appraisal.errors import (
     AppraisalExists,
     BuiltOn,
@@ -126,28 +127,34 @@ def _some(names: list[str]) -> str:
 
 
 @action(WORK_OUT)
-def ask_to_finalise(*, appraisal: Appraisal, by: Membership) -> Logged[Job]:
-    """Leave counting and finalising to a job. Raises DeputiesChecking, ObjectionsOpen, Incomplete."""
+def ask_to_finalise(*, appraisal: Appraisal, by: Membership, readers_may_know: bool = False) -> Logged[Job]:
+    """Leave counting and finalising to a job. Raises DeputiesChecking, ObjectionsOpen, Incomplete, RevealsResults."""
     check_finalising(appraisal)
     check_complete(appraisal)
+    consent = check_disclosure(appraisal, readers_may_know=readers_may_know)
     key, facts = (
         f"points:finalise:{appraisal.pk}:{timezone.now():%Y%m%d%H%M%S}",
         {"appraisal": appraisal.pk, "by": by.pk},
     )
-    return Logged(jobs.enqueue(kind="points.finalise", key=key, congress_id=appraisal.congress_id, facts=facts), None)
+    job = jobs.enqueue(kind="points.finalise", key=key, congress_id=appraisal.congress_id, facts=facts)
+    return Logged(job, consent or None)
 
 
 @action(FINALISE)
-def finalise_appraisal(*, appraisal: Appraisal, by: Membership, counted: bool = False) -> Logged[Appraisal]:
+def finalise_appraisal(
+    *, appraisal: Appraisal, by: Membership, counted: bool = False, readers_may_know: bool = False
+) -> Logged[Appraisal]:
     """Count afresh, unless a job has just `counted`; save each deputy's outcome and tell them.
 
-    Raises DeputiesChecking, ObjectionsOpen, Incomplete.
+    `readers_may_know`: the totals may reveal one or two private results.
+    Raises DeputiesChecking, ObjectionsOpen, Incomplete, RevealsResults.
     """
     check_finalising(appraisal)
     if not counted:
         count_year(appraisal.congress, appraisal.year)
     work_out(appraisal)
     check_complete(appraisal)
+    consent = check_disclosure(appraisal, readers_may_know=readers_may_know)
     found = list(appraisal.deputy_appraisals.all())
     outcomes = [
         YearOutcome(
@@ -167,7 +174,7 @@ def finalise_appraisal(*, appraisal: Appraisal, by: Membership, counted: bool = 
     appraisal.finalised_at, appraisal.finalised_by = timezone.now(), by
     appraisal.save(update_fields=["finalised_at", "finalised_by"])
     tell_deputies(appraisal, FINAL, f"final:{appraisal.reopenings.count()}")
-    return Logged(appraisal, {"deputies": len(found), "talks": sum(one.talk for one in found)})
+    return Logged(appraisal, {"deputies": len(found), "talks": sum(one.talk for one in found), **consent})
 
 
 @action(REOPEN)

@@ -14,6 +14,7 @@ from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.outcomes.appraisal.actions.appraising import count_afresh
+from evaluation.outcomes.appraisal.disclosure import check_disclosure
 from evaluation.outcomes.appraisal.errors import CheckKnown, CheckTooShort
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
 from evaluation.outcomes.appraisal.states import Unreported
@@ -57,17 +58,23 @@ def decide_cases(*, appraisal: Appraisal, unreported: Mapping[int, str], by: Mem
 
 
 @action(ASK_TO_CHECK)
-def ask_to_check(*, appraisal: Appraisal, check_until: date, by: Membership) -> Logged[Appraisal]:
-    """Count afresh, and show each deputy their own row. The deadline can only be put off. Raises CheckTooShort."""
+def ask_to_check(
+    *, appraisal: Appraisal, check_until: date, by: Membership, readers_may_know: bool = False
+) -> Logged[Appraisal]:
+    """Count afresh, and show each deputy their own row. The deadline can only be put off.
+
+    Raises CheckTooShort, RevealsResults.
+    """
     earliest = max(timezone.localdate(), appraisal.check_until or date.min)
     if check_until < earliest:
         raise CheckTooShort(day=date_format(earliest))
     appraisal.check_until, appraisal.check_ended_on = check_until, None
     appraisal.save(update_fields=["check_until", "check_ended_on"])
     count_afresh(appraisal)
+    consent = check_disclosure(appraisal, readers_may_know=readers_may_know)
     appraisal.deputy_appraisals.update(checked_total=F("total"), checked_band=F("band"))
     tell_deputies(appraisal, CHECK, f"check:{appraisal.reopenings.count()}:{check_until}", until=check_until)
-    return Logged(appraisal, {"until": check_until.isoformat()})
+    return Logged(appraisal, {"until": check_until.isoformat(), **consent})
 
 
 def usual_deadline(appraisal: Appraisal) -> date:

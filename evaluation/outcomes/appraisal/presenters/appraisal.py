@@ -17,6 +17,7 @@ from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.seats.levels import held_with
 from evaluation.base.roster.seats.terms import terms_in
 from evaluation.cycle.result.models import Result
+from evaluation.outcomes.appraisal import disclosure
 from evaluation.outcomes.appraisal.marks import Marks, counted_reports
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Reopening
 from evaluation.outcomes.appraisal.queries import (
@@ -43,7 +44,6 @@ from evaluation.outcomes.points.wording import number
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.states import UNDECIDED
 
-FEWEST_AVERAGED = 3
 MOST_NAMED = 5
 MOST_CHANGES = 30
 
@@ -193,10 +193,12 @@ class AppraisalPage:
 
     @cached_property
     def average_tells(self) -> bool:
-        """Whether so few have reported that their average says how one of them did."""
-        rows = self.appraisal.deputy_appraisals
-        reported = rows.filter(averaged=False, unreported="", scores__has_key=RESULT)
-        return rows.filter(averaged=True).exists() and reported.count() < FEWEST_AVERAGED
+        """Whether so few private results are in the average that it says how one of them did."""
+        return bool(disclosure.revealed_mandates(self.appraisal))
+
+    @property
+    def awaits_choice(self) -> bool:
+        return disclosure.awaits_choice(self.appraisal)
 
     @property
     def beyond_scale(self) -> int:

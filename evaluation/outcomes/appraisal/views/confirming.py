@@ -25,6 +25,8 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.appraisal.actions import appraising, checking
 from evaluation.outcomes.appraisal.actions.checking import is_check_known, usual_deadline
+from evaluation.outcomes.appraisal.disclosure import awaits_choice
+from evaluation.outcomes.appraisal.errors import TotalHeldBack
 from evaluation.outcomes.appraisal.forms.appraisals import (
     AskToCheckForm,
     EndCheckForm,
@@ -107,13 +109,13 @@ def decide_cases(request: MemberRequest, code: str) -> HttpResponse:
 @only_who_may(ASK_TO_CHECK)
 def ask_to_check(request: MemberRequest, code: str) -> HttpResponse:
     appraisal = _appraisal(request, code, ASK_TO_CHECK)
+    follow_records(appraisal)
     day = usual_deadline(appraisal)
     form = AskToCheckForm(
         posted(request), initial={"check_until": day if day == appraisal.check_until else proposed(day)}
     )
-    return _step(
-        request, appraisal, checking.ask_to_check, form, "ask_to_check", _("Deputies have been asked to check.")
-    )
+    ask = partial(checking.ask_to_check, readers_may_know="readers_may_know" in request.POST)
+    return _step(request, appraisal, ask, form, "ask_to_check", _("Deputies have been asked to check."))
 
 
 @require_http_methods(["GET", "POST"])
@@ -204,7 +206,10 @@ def _row(request: MemberRequest, code: str, number: int) -> DeputyAppraisal:
 
 
 def _context(request: MemberRequest, row: DeputyAppraisal) -> dict[str, object]:
+    """Raises TotalHeldBack: results or rules may have changed since the deputies were asked to check."""
     by, page = request.membership, RowPage(row, request.membership)
+    if by.role == Role.DEPUTY and row.averaged and not row.appraisal.finalised_at and awaits_choice(row.appraisal):
+        raise TotalHeldBack
     context: dict[str, object] = {"page": page, "is_own": by.role == Role.DEPUTY}
     if allowed(by, EXEMPT, row):
         exemption = ExemptionForm(initial={"is_exempt": bool(row.exempt), "reason": row.exempt})

@@ -188,7 +188,7 @@ def finalise_appraisal(request: MemberRequest, code: str) -> HttpResponse:
         appraising.finalise_appraisal if counts_quickly(asked.congress, asked.year) else appraising.ask_to_finalise
     )
     with saving(request):
-        finalise(appraisal=asked, by=request.membership)
+        finalise(appraisal=asked, by=request.membership, readers_may_know="readers_may_know" in request.POST)
     return redirect("appraisal", code)
 
 

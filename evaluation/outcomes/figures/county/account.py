@@ -89,6 +89,7 @@ class Account:
     least_share: Fraction | None = None  # of the deputies each year, by the plan that was sent down
     own_records: OwnYear | None = None  # as `own`, also where it heard nobody this year
     sent_down: Plan | None = None  # the plan that the lower offices carry out
+    withholds_corrections: bool = False  # that would tell one or two private results beside what was `sent`
 
     @property
     def level_rows(self) -> list[Row]:
@@ -218,7 +219,10 @@ class Account:
         figures = figures_added(self.congress.name, self.year, self.returns, self.by_level)
         missing = (*(office.name for office in self.missing), *figures.missing)
         figures = replace(figures, named=tuple(reported) if with_list else (), missing=missing)
-        leaving = disclosure(figures, self.results, above if with_names else (), self.sent, above)
+        named_levels = above if with_names else ()
+        leaving = disclosure(
+            figures, self.results, named_levels, self.sent, above, withholds_corrections=self.withholds_corrections
+        )
         # only now, since the traces of earlier papers know a deputy by the name in the return
         named = tuple(map(self._as_on_roster, leaving.contents.named))
         return replace(leaving, contents=replace(leaving.contents, named=named))

@@ -5,6 +5,8 @@ It puts private results into blocks of three deputies at least, all heard by one
 sum of whole blocks, so no subtraction gets inside one. A later paper of the year cuts no earlier block into a smaller
 piece than three either: whoever would stand out stays out. Grades that are all the same tell each one's, so
 they stay out too, unless they are the best, and so do their votes, which would tell the same.
+
+A correction of one or two results tells of them, too. It leaves only if the office chooses so.
 """
 
 from collections import Counter, defaultdict
@@ -23,6 +25,7 @@ from evaluation.outcomes.figures.county.traces import (
     Trace,
     is_telling,
     members_of,
+    named_in,
     size_of,
     trace_of,
 )
@@ -68,23 +71,27 @@ def disclosure(
     named_levels: Collection[str] = (),
     earlier: Sequence[Trace] = (),
     nameable_levels: Collection[str] | None = None,
+    *,
+    withholds_corrections: bool = False,
 ) -> Disclosure:
     """Add the results that may leave to `figures`, whose named rows say only who reported.
 
     `named_levels`: whose private results go by name. `earlier`: what has left the office for this year.
     `nameable_levels`: whose may go by name in another paper, so that they share no block with others; None: all.
+    `withholds_corrections`: the totals and new names that would make the result `is_telling` stay out.
     """
     rows = (*results.public, *results.private)
     everybody = members_of((*rows, *results.elsewhere), results.totals, earlier)
-    by_name: list[NamedResult] = []
-    named: set[str] = set()
-    unnamed: list[Member] = []
-    for position, (result, member) in enumerate(zip(rows, everybody, strict=False)):
-        if position < len(results.public) or result.level in named_levels:
-            by_name.append(result)
-            named.add(member.who)
-        else:
-            unnamed.append(member)
+    of_rows = list(zip(rows, everybody, strict=False))
+    named = {
+        member.who
+        for position, (result, member) in enumerate(of_rows)
+        if position < len(results.public) or result.level in named_levels
+    }
+    if withholds_corrections and _names_tell(named, everybody, earlier):
+        named &= named_in(earlier)
+    by_name = [result for result, member in of_rows if member.who in named]
+    unnamed = [member for _result, member in of_rows if member.who not in named]
     unnamed += everybody[len(rows) + len(results.elsewhere) :]
 
     of_votes, of_grades = (History(earlier, everybody, named, of) for of in (VOTES, GRADES))
@@ -95,7 +102,12 @@ def disclosure(
         graded = {member for block in _leaving(with_votes, of_grades) for member in block}
         # a result that is only a grade is withheld with it
         with_votes = [kept for block in with_votes if (kept := [m for m in block if m.total.votes or m in graded])]
-        blocks += [[_with_grades_if(member, graded) for member in block] for block in with_votes]
+        further: list[Block] = [[_with_grades_if(member, graded) for member in block] for block in with_votes]
+        if withholds_corrections and any(
+            is_telling(trace_of(named, each), earlier) for each in (further, blocks + further)
+        ):
+            continue
+        blocks += further
         grades_left_out += sum(
             size_of(member, GRADES) for block in with_votes for member in block if member not in graded
         )
@@ -106,8 +118,15 @@ def disclosure(
     added = tuple(without_false_zeros(total, by_office) for total in _added(figures.office, by_office))
     contents = replace(figures, named=with_results(figures.named, by_name), unnamed=added)
     trace = trace_of(named, blocks, everybody)
-    tells = is_telling(trace, earlier) or any(of_votes.may_be_in_a_total(one) for one in everybody if one.who in named)
+    tells = is_telling(trace, earlier) or _names_tell(named, everybody, earlier)
     return Disclosure(contents, trace, grades_left_out, tells, by_office, too_few)
+
+
+def _names_tell(named: Collection[str], everybody: Sequence[Member], earlier: Sequence[Trace]) -> bool:
+    """Tell whether an earlier total, less those who now go by name, may be that of one or two deputies."""
+    history = History(earlier, everybody, named, VOTES)
+    may_be_in_a_total = any(history.may_be_in_a_total(member) for member in everybody if member.who in named)
+    return may_be_in_a_total or is_telling(trace_of(named, []), earlier)
 
 
 def _totals_of(blocks: Sequence[Sequence[UnnamedTotal]]) -> Iterator[UnnamedTotal]:

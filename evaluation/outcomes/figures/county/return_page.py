@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Sequence
-from dataclasses import astuple, dataclass
+from dataclasses import astuple, dataclass, replace
 from functools import cached_property
 from hashlib import sha256
 
@@ -38,6 +38,7 @@ from evaluation.outcomes.figures.returns.workbook import workbook_parts
 
 # values of `?names=`: who reported; that, with the private results of the receiver's deputies; neither
 _LIST, _RESULTS, _NONE = "no", "yes", "none"
+_WITHHOLD = "withhold"  # a value of `?corrected=`
 
 
 @dataclass(frozen=True)
@@ -48,8 +49,16 @@ class ReturnPage:
 
     @cached_property
     def _choices(self) -> dict[str, Disclosure]:
-        leaving = self.account.leaving
-        return {_LIST: leaving(), _RESULTS: leaving(with_names=True), _NONE: leaving(with_list=False)}
+        return {names: _leaving(self.account, names) for names in (_LIST, _RESULTS, _NONE)}
+
+    @cached_property
+    def _withholding(self) -> Account:
+        return replace(self.account, withholds_corrections=True)
+
+    @cached_property
+    def _withheld_choices(self) -> dict[str, Disclosure]:
+        """Those of the choices that would tell a private result beside an earlier paper, without what tells it."""
+        return {names: _leaving(self._withholding, names) for names, whole in self._choices.items() if whole.is_telling}
 
     @cached_property
     def _released(self) -> OfficeReturn | None:
@@ -60,7 +69,8 @@ class ReturnPage:
     def _released_as(self) -> str:
         """The choice that gives the released return again; empty if there is none, or the records have changed."""
         contents = self._released.contents if self._released else None
-        return next((names for names, leaving in self._choices.items() if leaving.contents == contents), "")
+        choices = (*self._choices.items(), *self._withheld_choices.items())
+        return next((names for names, leaving in choices if leaving.contents == contents), "")
 
     @property
     def reasons_given(self) -> dict[str, str]:
@@ -82,7 +92,37 @@ class ReturnPage:
 
     @property
     def leaving(self) -> Disclosure:
-        return self._choices[self.names]
+        return (self._withheld_choices if self.withholds else self._choices)[self.names]
+
+    @property
+    def is_telling(self) -> bool:
+        """Whether the whole return, less an earlier paper, gives one or two private results away."""
+        return self._choices[self.names].is_telling
+
+    @property
+    def _sending(self) -> str:
+        """The value of `?corrected=` that sends this correction. An address that was kept sends no later one."""
+        return sha256(json.dumps(self._choices[self.names].trace, sort_keys=True).encode()).hexdigest()[:12]
+
+    @property
+    def corrected(self) -> str:
+        """What the office has chosen for a return that `is_telling`; empty if nothing."""
+        asked = self.request.GET.get("corrected", "")
+        return asked if self.is_telling and asked in {_WITHHOLD, self._sending} else ""
+
+    @property
+    def awaits_choice(self) -> bool:
+        return self.is_telling and not self.corrected
+
+    @property
+    def withholds(self) -> bool:
+        return self.is_telling and self.corrected != self._sending
+
+    @property
+    def correction_links(self) -> dict[str, str]:
+        """The page's address for each choice of what to do with a correction."""
+        address = self.links[self.names]
+        return {"withhold": f"{address}&corrected={_WITHHOLD}", "send": f"{address}&corrected={self._sending}"}
 
     @property
     def conflicts(self) -> list[str]:
@@ -99,7 +139,7 @@ class ReturnPage:
 
     @property
     def needs_warning(self) -> bool:
-        return self.leaving.is_telling or self.has_stale_figures or bool(self.conflicts or self.unconfirmed)
+        return self.has_stale_figures or bool(self.conflicts or self.unconfirmed)
 
     @property
     def gaps(self) -> list[str]:
@@ -122,7 +162,8 @@ class ReturnPage:
             notes.append(_("In part three, 参评人数 beyond a row's votes are those who cast none or an invalid one."))
         if len(totals := self.leaving.contents.unnamed) > 1 and not all(total.level for total in totals):
             notes.append(_("In part four, 不分层级 holds deputies of several levels, who are in no other row."))
-        return [*notes, *filter(None, [withheld_note(self.account, with_names=self.names == _RESULTS)])]
+        account = self._withholding if self.withholds else self.account
+        return [*notes, *filter(None, [withheld_note(account, with_names=self.names == _RESULTS)])]
 
     @property
     def _lists_a_deputy_twice(self) -> bool:
@@ -144,7 +185,7 @@ class ReturnPage:
 
     @property
     def query(self) -> str:
-        return self._query(self.names)
+        return self._query(self.names) + (f"&corrected={self.corrected}" if self.corrected else "")
 
     @property
     def address(self) -> str:
@@ -226,12 +267,15 @@ class ReturnPage:
             "seen": self.checksum,
             "with_names": self.names == _RESULTS,
             "nameable": _results_in(self._choices[_RESULTS].contents) - _results_in(self._choices[_LIST].contents),
-            "is_telling": self.leaving.is_telling,
             "may_release": congress.parent_id is not None and is_clerk,
             "released": self._released,
             "is_outdated": self._released is not None and not self._released_as,
             "untied": untied if is_clerk and congress.deputies.exists() else (),
         }
+
+
+def _leaving(account: Account, names: str) -> Disclosure:
+    return account.leaving(with_names=names == _RESULTS, with_list=names != _NONE)
 
 
 def _last_choice(sent: Sequence[Trace]) -> str:

@@ -111,7 +111,7 @@ class History:
         self.of = of
         self._papers = [[one for one in trace["sums"] if one["of"] == of] for trace in earlier]
         self._sizes_now = {member.who: size_of(member, of) for member in members}
-        self._named = _named(earlier) | {*named}
+        self._named = named_in(earlier) | {*named}
         self._heard_by = {who: place for trace in earlier for who, place in trace.get("heard_by", {}).items()}
         self._totals_of: dict[str, list[int]] = defaultdict(list)
         sizes: dict[str, int] = {}
@@ -228,13 +228,14 @@ def _sums(traces: Sequence[Trace]) -> Iterator[_Sum]:
             yield _Sum(of=of, scale=scale, figures=figures, sizes=sizes)
 
 
-def _named(traces: Sequence[Trace]) -> set[str]:
+def named_in(traces: Sequence[Trace]) -> set[str]:
+    """Return who went by name in any of these papers."""
     return {who for trace in traces for who in trace["named"]}
 
 
 def is_telling(trace: Trace, earlier: Sequence[Trace]) -> bool:
     """Whether an earlier total, less a new one or less the new names, is that of one or two unnamed deputies."""
-    before, known, known_before = list(_sums(earlier)), _named([*earlier, trace]), _named(earlier)
+    before, known, known_before = list(_sums(earlier)), named_in([*earlier, trace]), named_in(earlier)
     new = [one for one in _sums([trace]) if one not in before]
     pairs = [(old, one) for old in before for one in new if _overlap(old, one)]
     counts = [_differing(old, one, known) for old, one in pairs]

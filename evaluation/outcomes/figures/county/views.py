@@ -180,7 +180,7 @@ def own_return(request: MemberRequest) -> HttpResponse:
         RELEASE_RETURN.permit(request.membership, congress)
     page = _return_page(request)
     account, leaving = page.account, page.leaving
-    if wants_excel(request) and (not page.needs_warning or "warned" in request.GET):
+    if wants_excel(request) and not page.awaits_choice and (not page.needs_warning or "warned" in request.GET):
         page.note_sent()
         with in_chinese():
             notes = [*page.gaps, *page.notes]
@@ -191,7 +191,7 @@ def own_return(request: MemberRequest) -> HttpResponse:
 
     @transaction.atomic
     def release(by: Membership, seen: str, reasons: dict[str, str]) -> None:
-        if seen != page.checksum:
+        if page.awaits_choice or seen != page.checksum:
             raise ChangedMeanwhile
         release_return(sender=congress, contents=leaving.contents, reasons=reasons, by=by)
         page.note_sent()

@@ -11,12 +11,14 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core.errors import ReasonMissing
-from evaluation.base.core.models import Notice, Todo
+from evaluation.base.core.models import AuditEvent, Notice, Todo
 from evaluation.base.roster.actions.congress import close_term, open_term
 from evaluation.base.roster.actions.mandates import add_deputy
 from evaluation.base.roster.models import Mandate
 from evaluation.base.table_reader.records import read_records
+from evaluation.cycle.result.models import Publication
 from evaluation.outcomes.appraisal.actions.appraising import (
+    ask_to_finalise,
     begin_appraisal,
     edit_scheme,
     finalise_appraisal,
@@ -30,6 +32,7 @@ from evaluation.outcomes.appraisal.errors import (
     CheckTooShort,
     DeputiesChecking,
     ObjectionsOpen,
+    RevealsResults,
 )
 from evaluation.outcomes.appraisal.forms.scheme import SchemeForm
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, YearOutcome
@@ -181,19 +184,71 @@ def test_an_office_may_give_the_average_to_those_who_had_no_turn(office):
     assert row_of(office, change(office, appraisal, without_turn="others")).total == 51
 
 
+def report(office, count, *, public=0):
+    """So many of the other deputies get a result, the first of them in public."""
+    plan = office.town.plans.first() or make_plan(office.town, year=2025)
+    others = office.term.mandates.exclude(pk=office.deputy_mandate.pk).filter(assessments=None)
+    for place, mandate in enumerate(others[:count]):
+        votes = ("优秀", 7), ("称职", 21), ("不称职", 0)
+        result = make_result(make_assessment(plan, mandate), *votes, notified_at=timezone.now())
+        if place < public:
+            result.publication = Publication.objects.create(
+                plan=plan, day=timezone.localdate(), way="公告栏", by=office.insider, number=place + 1
+            )
+            result.save()
+
+
+def with_average(office):
+    return change(office, begin(office, "halves"), without_turn="average")
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("reported", [2, 3])
-def test_the_average_of_very_few_results_is_not_shown_and_the_office_is_warned(office, reported):
-    plan = make_plan(office.town, year=2025)
-    for mandate in office.term.mandates.exclude(pk=office.deputy_mandate.pk)[:reported]:
-        make_result(
-            make_assessment(plan, mandate), ("优秀", 7), ("称职", 21), ("不称职", 0), notified_at=timezone.now()
-        )
-    begun = change(office, begin(office, "halves"), without_turn="average")
-    appraisal = ask_to_check(appraisal=begun, check_until=timezone.localdate(), by=office.insider)
+@pytest.mark.parametrize(("reported", "public", "reveals"), [(2, 0, True), (3, 0, False), (3, 1, True), (2, 2, False)])
+def test_totals_that_reveal_one_or_two_private_results_reach_nobody(office, reported, public, reveals):
+    report(office, reported, public=public)
+    appraisal = with_average(office)
+    for name in ("ask_to_check_appraisal", "confirm_appraisal"):
+        assert ("readers_may_know" in sign_in(office.insider).get(reverse(name, args=[appraisal.code])).text) is reveals
+    if reveals:
+        with pytest.raises(RevealsResults):
+            ask_to_check(appraisal=appraisal, check_until=timezone.localdate(), by=office.insider)
+        with pytest.raises(RevealsResults):
+            ask_to_finalise(appraisal=appraisal, by=office.insider)
+    with pytest.raises(RevealsResults) if reveals else nullcontext():
+        finalise_appraisal(appraisal=appraisal, by=office.insider)
+    assert YearOutcome.objects.exists() is not reveals
+
+
+@pytest.mark.slow
+def test_rules_that_hide_the_results_let_the_appraisal_be_finalised(office):
+    report(office, 1)
+    finalise_appraisal(appraisal=change(office, with_average(office), without_turn="others"), by=office.insider)
+    assert YearOutcome.objects.get(mandate=office.deputy_mandate).points == 51
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("step", ["ask_to_check_appraisal", "finalise_appraisal"])
+def test_the_clerk_may_say_that_readers_may_know(office, step):
+    report(office, 2)
+    appraisal = with_average(office)
+    typed = {"check_until": timezone.localdate(), "readers_may_know": "yes"}
+    assert sign_in(office.insider).post(reverse(step, args=[appraisal.code]), typed).status_code == 302
     own = sign_in(office.deputy).get(reverse("own_appraisal", args=[appraisal.code]), follow=True)
-    asking = sign_in(office.insider).get(reverse("ask_to_check_appraisal", args=[appraisal.code]))
-    assert ("70（" in own.text, "不足3人" in asking.text) == (reported == 3, reported < 3)
+    assert (own.status_code, "60.5" in own.text, "70（" in own.text) == (200, True, False)
+    assert AuditEvent.objects.filter(facts__revealed=2).count() == 1
+
+
+@pytest.mark.slow
+def test_a_result_that_comes_during_the_check_holds_the_averaged_totals_back(office):
+    report(office, 1)
+    today = timezone.localdate()
+    appraisal = ask_to_check(
+        appraisal=with_average(office), check_until=today, by=office.insider, readers_may_know=True
+    )
+    report(office, 1)
+    change(office, appraisal, without_turn="average")
+    own = sign_in(office.deputy).get(reverse("own_appraisal", args=[appraisal.code]), follow=True)
+    assert ("暂不能显示" in own.text, "60.5" in own.text) == (True, False)
 
 
 @pytest.mark.parametrize(("day", "band"), [((6, 30), "不满60分"), ((7, 1), "不满60分"), ((7, 2), "不参加考核")])

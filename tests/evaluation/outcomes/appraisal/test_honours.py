@@ -11,7 +11,7 @@ from django.utils import timezone
 from evaluation.base.roster.models import Mandate, PriorReport, Term
 from evaluation.base.table_reader.records import read_records
 from evaluation.cycle.plan.models import Plan
-from evaluation.outcomes.appraisal.actions.appraising import reopen_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import finalise_appraisal, reopen_appraisal
 from evaluation.outcomes.appraisal.actions.checking import decide_cases, set_exemption
 from evaluation.outcomes.appraisal.actions.spreadsheets import take_ratings
 from evaluation.outcomes.appraisal.commending.candidates import Candidates
@@ -152,7 +152,7 @@ def test_a_stored_appraisal_keeps_its_average_and_the_next_does_not_inherit_it(o
     released = {key: value for key, value in missed.data.items() if not key.startswith(("quota", "asks_if_due"))}
     Appraisal.objects.update(data=released | {"without_turn": "average"})
     stored = Appraisal.objects.get()
-    finalise(office, stored)
+    finalise_appraisal(appraisal=stored, by=office.insider, readers_may_know=True)
     assert (row_of(office, stored).total, row_of(office, stored).averaged) == (85, True)
     following = begin(office, AS_BEFORE, year=2026).scheme
     assert (following.without_turn, following.asks_if_due) == ("others", True)

@@ -1,16 +1,19 @@
 """An office chooses, names and orders the columns of a list's Excel file."""
 
 import io
+from datetime import timedelta
 
 import openpyxl
 import pytest
 from django.core.files.storage import default_storage
 from django.urls import reverse
+from django.utils import timezone
 
 from evaluation.base.core.lists import long_exports as long_lists
 from evaluation.base.core.lists.columns import FileColumn, save_columns
 from evaluation.base.core.models import Job, ListColumns
 from evaluation.work.suggestion.actions.departments import answer, give_opinion
+from evaluation.work.suggestion.actions.office import confine
 from evaluation.work.suggestion.actions.raisers import rate, submit
 from evaluation.work.suggestion.figures.particulars import HEADINGS
 from tests.factories import hand_over, make_department, make_plan, make_suggestion
@@ -121,3 +124,22 @@ def test_only_the_office_gets_the_particulars_of_suggestions_also_from_a_worker(
     make_list(Work(job))()
     with default_storage.open(job.facts["file"]) as file:
         assert cells(file.read()) == [heading, row]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["suggestions", "promises"])
+def test_an_export_for_another_platform_leaves_out_confidential_suggestions_and_says_how_many(people, name):
+    roads, clerk = make_department(people.insider), sign_in(people.insider)
+    for number, title in enumerate(("关于修路的建议", "关于某局账目的建议"), 1):
+        suggestion = submit(suggestion=make_suggestion(people.deputy, title=title), by=people.deputy)
+        hand_over(suggestion, people.insider, roads, number=number)
+        promise = {"promise": "年内办理", "due_on": timezone.localdate() + timedelta(days=60)}
+        answer(suggestion=suggestion, by=roads, text="已列入计划。", contact="路平", answer_class="planned", **promise)
+    confine(suggestion=suggestion, by=people.insider, is_confidential=True)
+
+    def asked(**query):
+        return clerk.get(reverse(name), {"format": "xlsx", "show": "all", **query})
+
+    assert "有1条记录限定了知悉范围" in asked(columns="choose").text
+    for_platform, for_the_office = (str(cells(file.content)) for file in (asked(columns="chosen"), asked()))
+    assert ("修路" in for_platform, "账目" in for_platform, "账目" in for_the_office) == (True, False, True)

@@ -96,16 +96,44 @@ def test_a_total_that_has_lost_one_deputy_is_withheld_unless_the_earlier_one_was
     assert town.downloads() == [total]
 
 
-def test_a_correction_of_one_leaves_only_after_a_warning(town):
+def corrects_one_after_a_download(town):
     town.hears(20, 21, 22, 23)
     town.downloads()
     GradeCount.objects.filter(count=20).update(count=19)
+
+
+def choice(town, way, names="no"):
+    """Return the value that the page's link for this choice sends."""
+    return town.page(names).context["page"].correction_links[way].rpartition("=")[2]
+
+
+def test_a_correction_of_one_does_not_leave_before_the_clerk_has_chosen(town):
+    corrects_one_after_a_download(town)
     page = town.page()
-    assert WARNING in page.text
-    assert "warned=yes" in page.text
-    assert WARNING in town.browser.get(reverse("own_return"), {"format": "xlsx"}).text
-    town.downloads(warned="yes")
+    assert (WARNING in page.text, "format=xlsx" in page.text) == (True, False)
+    for asked in ({}, {"warned": "yes"}, {"corrected": "send"}):
+        assert WARNING in town.browser.get(reverse("own_return"), {"format": "xlsx", **asked}).text
+    town.browser.post(reverse("own_return"), {"seen": page.context["seen"]})
+    assert not OfficeReturn.objects.exists()
+
+
+def test_a_correction_that_is_withheld_takes_its_total_along_and_can_be_sent_later(town):
+    corrects_one_after_a_download(town)
+    address = town.page().context["page"].correction_links["withhold"]
+    assert town.downloads(corrected="withhold") == [[4, "不予公开"]]
+    town.browser.post(address, {"seen": town.browser.get(address).context["seen"]})
+    assert [total.is_withheld for total in OfficeReturn.objects.get().contents.unnamed] == [True]
+    assert not town.page().context["is_outdated"]
+    assert town.downloads(corrected=choice(town, "send"))[0][:2] == [4, 85]
     assert WARNING not in town.page().text
+
+
+def test_the_choice_to_send_one_correction_sends_no_other(town):
+    corrects_one_after_a_download(town)
+    sending = choice(town, "send")
+    town.downloads(corrected=sending)
+    GradeCount.objects.filter(count=21).update(count=18)
+    assert WARNING in town.browser.get(reverse("own_return"), {"format": "xlsx", "corrected": sending}).text
 
 
 def test_a_corrected_name_is_no_newcomer(town):

@@ -12,7 +12,7 @@ from config.backups import file as backup
 
 def check(recorded: dict, stick: Path) -> None:
     """Open each copy in both places. Then plug the stick in: it gets today's copy, and keeps the others."""
-    kept = copies.kept_copies()
+    kept = [copy for copy in copies.kept_copies() if copy.reason != copies.Reason.UPGRADE]
     assert [copy.made_at.isoformat() for copy in kept] == recorded["made_at"]
     assert all(copy.is_good() for copy in kept)
     assert all(entry.is_kept for copy in kept for entry in copy.files().values())
@@ -25,7 +25,7 @@ def check(recorded: dict, stick: Path) -> None:
     assert second_place.choose(stick) == folder
     with override_settings(KEEPS_COPIES=True):
         routine.copy_and_deliver()
-    assert copies.kept_copies()[:-1] == kept
+    assert [copy for copy in copies.kept_copies() if copy.reason != copies.Reason.UPGRADE][:-1] == kept
     on_stick = {file.name for file in folder.iterdir()}
     assert on_stick > set(recorded["on_stick"]), on_stick
 

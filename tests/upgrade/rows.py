@@ -16,6 +16,7 @@ CHANGED = {
     "opinion_opinion.state": "an opinion that counted without anybody having read it waits for the office",
     "archive_finalversion.draft_lines": "what the facts say is worded anew, so that new words are no change of facts",
     "archive_keptcopy.lines": "worded anew for the same reason; the file that left the office stays",
+    "archive_keptcopy.names": "gains the names in use that occur in those lines",
     "archive_keptcopy.edition": "names the release that worded those lines",
     "core_listcolumns.list_key": "a list has a key of its own instead of the path of its class",
     "core_todo.due_on": "derived anew after migrating: a sign-off is not due before the last day of its items",

@@ -4,7 +4,7 @@ from django.utils.module_loading import autodiscover_modules
 
 from config.options.databases import tune_planner
 from evaluation.base.core.signals import event_logged
-from voting.signals import count_certified
+from voting.signals import count_certified, poll_opening, poll_voided
 
 
 class ConfigConfig(AppConfig):
@@ -22,6 +22,8 @@ class ConfigConfig(AppConfig):
         from workflows.jobs.sweeper import on_sweep  # noqa: PLC0415
 
         event_logged.connect(routine.on_event)
-        count_certified.connect(routine.on_certified)
+        poll_opening.connect(routine.before_vote)
+        count_certified.connect(routine.after_vote)
+        poll_voided.connect(routine.after_vote)
         on_sweep(routine.plan_copy, on_any_date=True)
         on_sweep(routine.plan_delivery, on_any_date=True)

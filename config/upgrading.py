@@ -15,7 +15,7 @@ from django.db.migrations.loader import MigrationLoader
 from config.backups import copies
 from config.backups.errors import DatabaseDamaged
 from config.backups.file import records_runs, save_database
-from config.backups.shared_files import copies_folder
+from config.backups.notes import copies_folder
 from config.backups.working import working_folder
 from config.format_one import FORMAT_TWO, is_format_one, refuse_unfinished_votes
 from documents.portable import write_whole
@@ -106,7 +106,7 @@ def copy_kept(connection: BaseDatabaseWrapper) -> Iterator[Path]:
             sentence = STILL_HALFWAY if first else UNDONE
             raise CommandError(sentence.format(error=f"{type(error).__name__}: {error}", copy=copy.database)) from error
         end_upgrade()
-        copies.keep_the_last(is_date_in_doubt=records_runs() and is_date_in_doubt())
+        copies.keep_days(is_date_in_doubt=records_runs() and is_date_in_doubt())
 
 
 def end_upgrade() -> None:

@@ -24,6 +24,7 @@ from voting.errors import (
 )
 from voting.hooks import IS_RATED
 from voting.models import Officer, Poll, PollEvent
+from voting.signals import poll_opening
 from voting.states import CHART, Role, Rule, State
 
 if TYPE_CHECKING:
@@ -57,6 +58,8 @@ def action[**P, R](function: Callable[P, R]) -> Callable[P, R]:
         if rule.needs_two:
             check_state(Poll.objects.get(pk=poll.pk), rule)  # before a PIN is checked, and again under the lock
             check_second(poll, arguments["by"], arguments["second"], rule)
+        if rule.leads_to == State.OPEN:
+            poll_opening.send(type(poll), poll=poll)
         with transaction.atomic():
             locked = Poll.objects.select_for_update().get(pk=poll.pk)
             check_state(locked, rule)

@@ -21,16 +21,16 @@ from django.db import connection
 from django.utils import timezone
 
 from config.backups import file as backup
-from config.backups import shared_files
+from config.backups import retention, shared_files
 from config.backups.errors import NoRoom
-from config.backups.shared_files import Entry, Listing, copies_folder, sha256_of
+from config.backups.notes import copies_folder
+from config.backups.shared_files import Entry, Listing, sha256_of
 from config.backups.transfer import referenced_files
 from config.backups.working import sync_file, working_folder
 from documents.portable import locked, sync_folder
 from voting.states import UNDER_WAY
 from workflows.health import LEAST_FREE
 
-KEPT = 7
 FORMAT = 1
 FACTS, FILES = "copy.json", "files.json"
 # The public key is left out: the one in use goes with every copy, also with one from before it was replaced.
@@ -46,14 +46,13 @@ class Reason(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Copy:
-    """`number`: its place among the copies. One that brings another up to date takes over that number.
+    """A checked copy of the data.
 
     `rows`: the checksum by which a change of the data is noticed.
     `may_stay`: false for a copy that holds no office, or a vote that is under way.
     """
 
     folder: Path
-    number: int
     made_at: datetime
     reason: Reason
     rows: str
@@ -91,7 +90,7 @@ def _folders() -> list[Path]:
 def read_copy(folder: Path) -> Copy | None:
     try:
         facts = json.loads((folder / FACTS).read_bytes())
-        del facts["format"]
+        del facts["format"], facts["number"]
         facts |= {"made_at": datetime.fromisoformat(facts["made_at"]), "reason": Reason(facts["reason"])}
         return Copy(folder, **facts)
     except OSError, ValueError, KeyError, TypeError:
@@ -100,8 +99,7 @@ def read_copy(folder: Path) -> Copy | None:
 
 def kept_copies() -> list[Copy]:
     """Return the copies in the order in which they were made."""
-    by_number = {copy.number: copy for copy in map(read_copy, _folders()) if copy and copy.may_stay}
-    return list(by_number.values())
+    return [copy for copy in map(read_copy, _folders()) if copy and copy.may_stay]
 
 
 def latest_copy() -> Copy | None:
@@ -113,14 +111,17 @@ def latest_good_copy() -> Copy | None:
 
 
 @contextmanager
-def alone() -> Iterator[None]:
-    """Keep other threads and programs from making, reading and deleting copies."""
+def alone(*, wait: bool = True) -> Iterator[None]:
+    """Keep other threads and programs from making, reading and deleting copies.
+
+    Raises BlockingIOError if one of them is at work and is not to be waited for.
+    """
     copies_folder().mkdir(mode=0o700, exist_ok=True)
-    with (copies_folder() / "lock").open("ab") as file, locked(file):
+    with (copies_folder() / "lock").open("ab") as file, locked(file, wait=wait):
         yield
 
 
-def make_copy(reason: Reason, *, rows: str = "", instead_of: Copy | None = None) -> Copy:
+def make_copy(reason: Reason, *, rows: str = "") -> Copy:
     """Make a copy and check it. Call it `alone`, and `keep_only` afterwards. Raises DatabaseDamaged, NoRoom."""
     made_at, latest = timezone.now(), latest_copy()
     earlier = latest.files() if latest else {}
@@ -141,7 +142,7 @@ def make_copy(reason: Reason, *, rows: str = "", instead_of: Copy | None = None)
         serial = max((int(other.name) for other in _folders()), default=0) + 1
         facts = {
             "format": FORMAT,
-            "number": instead_of.number if instead_of else serial,
+            "number": serial,  # read only by 0.7.0, to which an office may go back
             "made_at": made_at.isoformat(),
             "reason": reason,
             "rows": rows,
@@ -203,10 +204,14 @@ def keep_only(copies: Collection[Copy]) -> None:
     delete_unused_files()
 
 
-def keep_the_last(*, is_date_in_doubt: bool) -> None:
-    """Delete damaged copies, and all but the last seven unless the date is in doubt."""
-    good = [copy for copy in kept_copies() if copy.is_good()]
-    keep_only(good if is_date_in_doubt else good[-KEPT:])
+def keep_days(*, is_date_in_doubt: bool) -> None:
+    """Keep the last good copy of each of the last seven days, and the copies from before an upgrade on those days.
+
+    While the date is in doubt, no day is dropped.
+    """
+    days = retention.periods(filter(Copy.is_good, kept_copies()), lambda copy: timezone.localdate(copy.made_at))
+    recent = days if is_date_in_doubt else days[-retention.DAYS :]
+    keep_only([copy for day in recent for copy in day if copy == day[-1] or copy.reason == Reason.UPGRADE])
 
 
 def delete_unused_files() -> None:

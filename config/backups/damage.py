@@ -12,7 +12,7 @@ from django.utils import timezone
 from config.backups import copies
 from config.backups import file as backup
 from config.backups.errors import DatabaseDamaged
-from config.backups.shared_files import copies_folder
+from config.backups.notes import copies_folder
 from config.upgrading import refuse_unknown_data
 from documents.portable import sync_folder
 from evaluation.base.core.installation import demonstration

@@ -98,7 +98,7 @@ def _restore(request: HttpRequest) -> HttpResponse:
 
 def _prepare(source: str, form: RestoreForm | None) -> None:
     if form and form.is_valid():
-        restoring.prepare_restore(Path(form.cleaned_data["file"].temporary_file_path()), form.cleaned_data["key"])
+        restoring.prepare_restore(**form.cleaned_data)
     elif source == "copy" and (copy := copies.latest_good_copy()):
         restoring.prepare_copy(copy)
     elif source == "nothing" and not copies.latest_good_copy():

@@ -1,19 +1,29 @@
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Any, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from django import forms
 from django.contrib.auth import BACKEND_SESSION_KEY
 from django.http import QueryDict
+from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
+from config.backups import second_place
 from config.backups.keys import read_key
+from config.backups.shelf import Saved
 from documents.forms.answering import posted
 from documents.forms.limits import UploadField
 from documents.sandbox.limits import MEGABYTE
 from evaluation.administration.account.signing_in import confirm
 from evaluation.base.roster.middleware import DIRECTORY
 from evaluation.base.roster.requests import MemberRequest
+
+if TYPE_CHECKING:
+    from django.core.files.uploadedfile import UploadedFile
+    from django.utils.datastructures import MultiValueDict
+    from django_stubs_ext import StrOrPromise
+
+MOST_OFFERED = 15  # backups on the restore page
 
 
 class PasswordForm(forms.Form):
@@ -50,7 +60,10 @@ class KeepKeyForm(forms.Form):
 
 
 class SecondPlaceForm(forms.Form):
-    """Gives `place`: the folder that was entered, else the drive that was selected."""
+    """Gives `place`, the folder that was entered or else the drive that was selected, and `replacing`.
+
+    What the place itself cannot tell is asked when the form comes back.
+    """
 
     unremarked = True
     drive = forms.ChoiceField(label=_("Drive or USB stick"), required=False, widget=forms.RadioSelect)
@@ -70,10 +83,34 @@ class SecondPlaceForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         # Windows puts quotation marks around a path that is copied
-        place = self.cleaned_data.get("folder", "").strip('"') or self.cleaned_data.get("drive")
-        if not place and not self.errors:
+        typed = self.cleaned_data.get("folder", "").strip('"') or self.cleaned_data.get("drive")
+        if self.errors:
+            return {}
+        if not typed:
             raise forms.ValidationError({"folder": _("Select a drive or enter a folder.")})
-        return {"place": Path(place or "")}
+        return {"place": Path(typed), "replacing": self._replaced_computer(Path(typed))}
+
+    def _replaced_computer(self, place: Path) -> Saved | None:
+        if (other := second_place.latest_of_another_computer(place)) is None:
+            return None
+        question = _(
+            "Another computer last saved this office's backup there on %(day)s. Does this computer replace it?"
+        )
+        answers = (
+            _("Yes. This computer takes over those backups, and deletes the old ones in their turn."),
+            _("No, both stay in use. Those backups are left as they are."),
+        )
+        is_replaced = self._ask("replaces", question % {"day": date_format(other.made_at)}, *answers)
+        return other if is_replaced else None
+
+    def _ask(self, name: str, question: StrOrPromise, yes: StrOrPromise, no: StrOrPromise) -> bool:
+        """Add a question that must be answered, and return whether the answer is yes."""
+        self.fields[name] = forms.ChoiceField(
+            label=question, choices=[("yes", yes), ("no", no)], widget=forms.RadioSelect
+        )
+        if self.data.get(name) not in {"yes", "no"}:
+            self.add_error(name, _("Answer this question first."))
+        return self.data.get(name) == "yes"
 
 
 class KeyForm(forms.Form):
@@ -108,5 +145,34 @@ class BackupFileField(forms.FileField):
 
 
 class RestoreForm(KeyForm):
+    """Gives `key` and `source`: the file that was uploaded, or else the backup that was selected."""
+
+    found = forms.ChoiceField(label=_("Backups on the connected drives"), required=False, widget=forms.RadioSelect)
     file = BackupFileField(label=_("Backup file"), help_text=_("Its name ends in “.tar.gz.age”."))
-    field_order = ["file"]
+    field_order = ["found", "file"]
+
+    def __init__(self, data: QueryDict | None = None, files: MultiValueDict[str, UploadedFile] | None = None) -> None:
+        super().__init__(data, files)
+        choices = [(str(saved.path), _described(saved)) for saved in second_place.backups_at_hand()[:MOST_OFFERED]]
+        if not choices:
+            del self.fields["found"]
+            return
+        cast("forms.ChoiceField", self.fields["found"]).choices = choices
+        self.initial["found"] = choices[0][0]
+        self.fields["file"].label, self.fields["file"].required = _("Or choose another backup file"), False
+
+    def clean(self) -> dict[str, Any]:
+        key = super().clean().get("key")
+        if self.errors:
+            return {}
+        upload, found = self.cleaned_data["file"], self.cleaned_data.get("found")
+        if not (upload or found):
+            raise forms.ValidationError({"file": self.fields["file"].error_messages["required"]})
+        return {"source": Path(upload.temporary_file_path() if upload else found), "key": key}
+
+
+def _described(saved: Saved) -> str:
+    parts = [date_format(saved.made_at, "DATETIME_FORMAT"), str(saved.path.parent)]
+    if saved.key:
+        parts.insert(1, _("Backup key %(mark)s") % {"mark": saved.key})
+    return " · ".join(parts)

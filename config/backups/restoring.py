@@ -31,14 +31,14 @@ def waiting_folder() -> Path:
     return Path(settings.DATA_DIR) / WAITING
 
 
-def prepare_restore(file: Path, key: str) -> None:
+def prepare_restore(source: Path, key: str) -> None:
     """Raises a Refusal; nothing is kept then."""
     if connection.vendor != "sqlite":
         raise OfServers
     if waiting_folder().exists() or (not damage.is_marked() and backup.occupied()):
         raise NotEmpty
     try:
-        with backup.unpacked(file, key) as folder:
+        with backup.unpacked(source, key) as folder:
             _check_version(folder / backup.SQLITE)
             folder.rename(waiting_folder())
     except pyrage.DecryptError as error:

@@ -1,11 +1,14 @@
 """When a laptop makes its copies. Nobody asks for them.
 
-Every hour a job looks whether the data has changed. If so, it makes the day's copy or brings it up to date. A count
-and an erasure each leave a request, which the next sweep answers. The site looks once more when it stops. All of this
-waits while a vote is under way.
+Every hour a job looks whether the data has changed, and if so makes a copy. The end of a vote and an erasure each leave
+a request, which the next sweep answers. The site also looks just before a vote opens, and when it stops. No copy is
+made while a vote is under way.
 """
 
+import logging
 import shutil
+import time
+from contextlib import suppress
 from hashlib import sha256
 from threading import Lock
 
@@ -16,13 +19,14 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from config.backups import copies, second_place, transfer
-from config.backups.copies import Copy, Reason
+from config.backups.copies import Reason
 from config.backups.damage import delete_what_was_set_aside
-from config.backups.errors import NoRoom
+from config.backups.errors import DatabaseDamaged, NoRoom
 from config.backups.keys import key_in_use, mark_of
 from documents.disk import is_disk_full
 from evaluation.administration.log.models import LogSeal
 from evaluation.base.core import jobs
+from evaluation.base.core.installation import demonstration
 from evaluation.base.core.installation.clock import is_date_in_doubt, record_run
 from evaluation.base.core.models import Call, LastRun, Notice
 from evaluation.base.roster.models import Congress
@@ -47,7 +51,9 @@ AFTER_ACTION = {
 HOUSEKEEPING = (*transfer.REPLACEABLE, AccessLog, Notice, Call, LogSeal)
 RETRY_SECONDS = 600  # after the second place has refused a copy
 EARLIER_UPGRADE_COPIES = "before-upgrade"  # in the data folder, from earlier releases
+LONGEST_WAIT_OF_VOTE = 10  # seconds, for a backup that is being made or delivered
 
+logger = logging.getLogger(__name__)
 _looking = Lock()
 
 
@@ -57,8 +63,25 @@ def on_event(action: str, **_signal: object) -> None:
         _request(reason)
 
 
-def on_certified(**_signal: object) -> None:
+def after_vote(**_signal: object) -> None:
+    """Receive `count_certified` and `poll_voided`."""
     _request(Reason.COUNT)
+
+
+def before_vote(**_signal: object) -> None:
+    """Receive `poll_opening`, and make a copy. Raises DatabaseDamaged; no other fault holds the vote up."""
+    if not settings.KEEPS_COPIES or demonstration.is_unfinished():  # made-up votes run on a made-up clock
+        return
+    try:
+        for _second in range(LONGEST_WAIT_OF_VOTE):
+            with suppress(BlockingIOError):
+                _copy_if_possible(wait=False)
+                return
+            time.sleep(1)
+    except DatabaseDamaged:
+        raise
+    except Exception:
+        logger.exception("no copy could be made before the vote")
 
 
 def _request(reason: Reason) -> None:
@@ -97,7 +120,7 @@ def plan_delivery() -> None:
     finally:
         _looking.release()
     if missing:
-        attempt = f"{missing[0].serial}:{mark_of(key_in_use())}:{folder}:{timezone.now().timestamp() // RETRY_SECONDS}"
+        attempt = f"{missing[-1].serial}:{mark_of(key_in_use())}:{folder}:{timezone.now().timestamp() // RETRY_SECONDS}"
         jobs.enqueue(kind=DELIVER, key=f"{DELIVER}:{sha256(attempt.encode()).hexdigest()}", congress_id=None)
 
 
@@ -121,10 +144,10 @@ def copy_and_deliver() -> None:
             second_place.deliver_copies()
 
 
-def _copy_if_possible() -> None:
+def _copy_if_possible(*, wait: bool = True) -> None:
     if not settings.KEEPS_COPIES or votes_under_way().exists():
         return
-    with copies.alone():
+    with copies.alone(wait=wait):
         try:
             _copy_if_due()
         except Exception as error:
@@ -140,8 +163,7 @@ def _copy_if_due() -> None:
     latest, rows = copies.latest_good_copy(), _rows_checksum()
     if reason == Reason.DAILY and latest and latest.rows == rows:
         return
-    is_update = reason == Reason.DAILY and _is_todays(latest) and latest == copies.latest_copy()
-    copy = copies.make_copy(reason, rows=rows, instead_of=latest if is_update else None)
+    copy = copies.make_copy(reason, rows=rows)
     if not copy.may_stay:  # a vote has opened meanwhile
         copies.keep_only(copies.kept_copies())
         return
@@ -149,15 +171,11 @@ def _copy_if_due() -> None:
         copies.keep_only([copy])
         delete_what_was_set_aside()
     else:
-        copies.keep_the_last(is_date_in_doubt=is_date_in_doubt())
+        copies.keep_days(is_date_in_doubt=is_date_in_doubt())
     shutil.rmtree(settings.DATA_DIR / EARLIER_UPGRADE_COPIES, ignore_errors=True)
     LastRun.objects.filter(name=NO_ROOM).delete()
     for name, at in requests.items():  # a later request stays
         LastRun.objects.filter(name=name, at=at).delete()
-
-
-def _is_todays(copy: Copy | None) -> bool:
-    return copy is not None and copy.reason == Reason.DAILY and timezone.localdate(copy.made_at) == timezone.localdate()
 
 
 def _rows_checksum() -> str:

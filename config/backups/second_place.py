@@ -7,34 +7,39 @@ another stick under the same drive letter, or the empty mount point of a missing
 import json
 import os
 import shutil
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 from errno import ENOSPC
 from functools import partial
+from itertools import takewhile
 from pathlib import Path
 from secrets import token_hex
 from string import ascii_uppercase
+from typing import IO, cast
 
 from django.conf import settings
 from django.utils import timezone
 
-from config.backups import copies, shelf
+from config.backups import copies, notes, retention, shelf
 from config.backups import file as backup
 from config.backups.copies import Copy
 from config.backups.errors import PlaceInsideData, PlaceMissing, PlaceUnwritable
-from config.backups.keys import key_in_use
-from config.backups.shared_files import copies_folder
+from config.backups.keys import key_in_use, mark_of
+from config.backups.shelf import Saved
 from config.backups.working import part_of, put_in_place
 from documents.disk import is_disk_full
-from documents.portable import write_whole
 from workflows.health import LEAST_FREE
 
-MONTHS = 6
-CHOSEN, TROUBLE, LEFT = "second-place", "second-place-trouble", "left-the-disk.json"  # beside the copies
+FOLDER = "duty-backups-"  # how the name of the program's folder begins
+LEAST_KEPT = 2  # backups that stay on a full stick
+LARGEST_CLUSTER = 128 * 1024  # bytes that a file may take beyond its size
+CHOSEN, TROUBLE, LEFT = "second-place", "second-place-trouble", "left-the-disk.json"  # notes
 MOUNTS = ("media/*", "media/*/*", "run/media/*/*", "mnt/*")
+
+type Writer = Callable[[IO[bytes]], object]
 
 
 class Trouble(StrEnum):
@@ -52,40 +57,33 @@ class Departure:
     key: str
 
 
-def _read(name: str) -> str:
-    with suppress(OSError, ValueError):
-        return (copies_folder() / name).read_text(encoding="utf-8")
-    return ""
-
-
-def _write(name: str, text: str) -> None:
-    copies_folder().mkdir(mode=0o700, exist_ok=True)
-    write_whole(copies_folder() / name, text.encode())
-
-
 def chosen_folder() -> Path | None:
-    return Path(path) if (path := _read(CHOSEN)) else None
+    return Path(path) if (path := notes.read(CHOSEN)) else None
 
 
 def last_trouble() -> Trouble | None:
     """Return why the last attempt to write there failed, if it did."""
-    return next((trouble for trouble in Trouble if trouble == _read(TROUBLE)), None)
+    return next((trouble for trouble in Trouble if trouble == notes.read(TROUBLE)), None)
 
 
 def last_departure() -> Departure | None:
     with suppress(ValueError, TypeError):
-        at, serial, key = json.loads(_read(LEFT))
+        at, serial, key = json.loads(notes.read(LEFT))
         return Departure(datetime.fromisoformat(at), serial, key)
     return None
 
 
 def note_departure() -> None:
     latest = copies.latest_copy()
-    _write(LEFT, json.dumps([timezone.now().isoformat(), latest.serial if latest else 0, key_in_use()]))
+    notes.write(LEFT, json.dumps([timezone.now().isoformat(), latest.serial if latest else 0, key_in_use()]))
+
+
+def _is_beside_data(folder: Path) -> bool:
+    return folder.stat().st_dev == Path(settings.DATA_DIR).stat().st_dev
 
 
 def is_on_another_disk(folder: Path) -> bool:
-    return folder.stat().st_dev != Path(settings.DATA_DIR).stat().st_dev
+    return not _is_beside_data(folder)
 
 
 def other_drives() -> list[Path]:
@@ -100,24 +98,60 @@ def other_drives() -> list[Path]:
     return drives
 
 
-def choose(place: Path) -> Path:
-    """Make the program's folder in a place, and return it. Raises PlaceMissing, PlaceInsideData, PlaceUnwritable."""
-    former = chosen_folder()
-    name = former.name if former else f"duty-backups-{token_hex(3)}"  # the same on each stick of a set
-    folder = place if place.name == name else place / name
+def _folders_in(place: Path) -> list[Path]:
+    """Return the folders that this program has made in a place, on any computer."""
+    return [folder for folder in (place, *sorted(place.glob(f"{FOLDER}*"))) if folder.name.startswith(FOLDER)]
+
+
+def backups_at_hand() -> list[Saved]:
+    """Return the backups in the chosen place and on all connected drives, the newest first."""
+    chosen = chosen_folder()
+    places = dict.fromkeys([*([chosen.parent] if chosen else []), *other_drives()])
+    return shelf.newest_first(dict.fromkeys(folder for place in places for folder in (place, *_folders_in(place))))
+
+
+def latest_of_another_computer(place: Path) -> Saved | None:
+    """Return the newest backup in a place that another computer wrote for this office, which the key tells."""
+    chosen, key = chosen_folder(), mark_of(key_in_use())
+    for saved in shelf.newest_first(_folders_in(place)):
+        folder = saved.path.parent
+        is_own = chosen is not None and chosen.name == folder.name and saved in shelf.own_in(folder)
+        if saved.key == key and not (is_own or saved.is_download or saved.computer == shelf.this_computer()):
+            return saved
+    return None
+
+
+def choose(place: Path, *, replacing: Saved | None = None) -> Path:
+    """Make the program's folder in a place, and return it. Raises PlaceMissing, PlaceInsideData, PlaceUnwritable.
+
+    `replacing`: a backup there of the computer that this one replaces. Its folder and its backups are taken over.
+    """
     try:
         if not (place.is_absolute() and place.is_dir()):
             raise PlaceMissing(place=place)
         if place.resolve().is_relative_to(settings.DATA_DIR):
             raise PlaceInsideData
+        folder = replacing.path.parent if replacing else _own_folder_in(place)
         folder.mkdir(exist_ok=True)
         with part_of(folder / "trial") as trial:
-            trial.write_bytes(b"trial")
+            trial.touch()  # empty, since a full stick may give up old backups
+        if replacing:
+            shelf.take_over(folder, replacing.computer)
     except OSError as error:
         raise PlaceUnwritable(place=place) from error
-    _write(CHOSEN, str(folder))
-    _write(TROUBLE, "")
+    notes.write(CHOSEN, str(folder))
+    notes.write(TROUBLE, "")
     return folder
+
+
+def _own_folder_in(place: Path) -> Path:
+    """Return the folder with this computer's backups of this office, or else one named as on its other sticks."""
+    for saved in shelf.newest_first(_folders_in(place)):
+        if saved.computer == shelf.this_computer() and saved.key == mark_of(key_in_use()):
+            return saved.path.parent
+    former = chosen_folder()
+    name = former.name if former else f"{FOLDER}{token_hex(3)}"
+    return place if place.name == name else place / name
 
 
 def present_folder() -> Path | None:
@@ -132,12 +166,17 @@ def present_folder() -> Path | None:
 
 
 def missing_in(folder: Path) -> list[Copy]:
-    """Return the copies that are not there yet, the latest first. After the key was replaced, none is."""
-    there = {saved.path.name: saved.number for saved in shelf.saved_in(folder) if saved.is_complete}
-    kept = copies.kept_copies()
-    last_numbers = sorted({*there.values(), *(copy.number for copy in kept)})[-copies.KEPT :]
-    wanted = (copy for copy in reversed(kept) if copy.number in last_numbers)
-    return [copy for copy in wanted if shelf.name_for(copy.made_at, copy.number) not in there]
+    """Return each day's last copy since the latest one that is there, in the order in which they were made."""
+    there = shelf.own_in(folder)
+    days = retention.periods(reversed(copies.kept_copies()), lambda copy: timezone.localdate(copy.made_at))
+    missing = takewhile(lambda copy: not any(_holds(saved, copy) for saved in there), (day[0] for day in days))
+    return list(missing)[::-1]
+
+
+def _holds(saved: Saved, copy: Copy) -> bool:
+    """Return whether a file is the backup of a copy, for the key in use."""
+    is_same_copy = saved.made_at == copy.made_at.replace(microsecond=0) and saved.copy in {copy.serial, None}
+    return is_same_copy and saved.is_complete and saved.key == mark_of(key_in_use())
 
 
 def deliver_copies() -> None:
@@ -145,42 +184,99 @@ def deliver_copies() -> None:
     if not key_in_use() or (folder := present_folder()) is None:
         return
     with suppress(OSError), _noting_trouble(folder):  # the pages say what went wrong
-        for copy in filter(Copy.is_good, missing_in(folder)):
-            _deliver(copy, folder)
-            if copy == copies.latest_copy() and is_on_another_disk(folder):
-                note_departure()
-        shelf.rotate(folder, keep=copies.KEPT, months=MONTHS)
+        shelf.claim_unmarked_names()
+        numbered = list(enumerate(missing_in(folder), shelf.last_number(folder) + 1))
+        for number, copy in reversed(numbered):  # the latest first: the stick may be pulled out at any moment
+            if copy.is_good():
+                _deliver(copy, folder / shelf.name_for(copy.made_at, number, copy=copy.serial))
+        shelf.keep_days(folder)
 
 
-def _deliver(copy: Copy, folder: Path) -> None:
-    _refuse_to_fill_the_disk(folder, copy.database.stat().st_size + sum(entry.size for entry in copy.files().values()))
-    target = folder / shelf.name_for(copy.made_at, copy.number)
-    with part_of(target) as part:
-        with part.open("wb") as file:
-            backup.write_archive(file, partial(copies.pack, copy))
-        put_in_place(part, target)
-    for saved in shelf.saved_in(folder):
-        if saved.number == copy.number and saved.path != target:  # an earlier hour of that day, or another key
-            saved.path.unlink()
+def _deliver(copy: Copy, target: Path) -> None:
+    """Write one copy. Only the latest makes room for itself; an older one that does not fit is left out."""
+    write = partial(backup.write_archive, pack=partial(copies.pack, copy))
+    if copy == copies.latest_copy():
+        _write_making_room(target, write)
+        if is_on_another_disk(target.parent):
+            note_departure()
+        return
+    try:
+        _write(target, write)
+    except OSError as error:
+        if not is_disk_full(error):
+            raise
 
 
 def deliver_file(source: Path) -> Path:
     """Copy a server's backup file to the chosen place, and return where it is. Raises OSError."""
-    folder = present_folder() or Path(_read(CHOSEN))
+
+    def write(file: IO[bytes]) -> None:
+        with source.open("rb") as content:
+            shutil.copyfileobj(content, file)
+
+    folder = present_folder() or Path(notes.read(CHOSEN))
     with _noting_trouble(folder):
-        _refuse_to_fill_the_disk(folder, source.stat().st_size)
         target = shelf.next_in(folder)
-        with part_of(target) as part:
-            shutil.copyfile(source, part)
-            put_in_place(part, target)
-        shelf.rotate(folder, keep=copies.KEPT, months=MONTHS)
+        _write_making_room(target, write)
+        shelf.keep_days(folder)
     return target
 
 
-def _refuse_to_fill_the_disk(folder: Path, size: int) -> None:
-    """A folder on the data's own disk must leave the office room to work."""
-    if not is_on_another_disk(folder) and shutil.disk_usage(folder).free < size + LEAST_FREE:
+def _write(target: Path, write: Writer) -> None:
+    if _is_beside_data(target.parent) and _room_in(target.parent) < _size_of(write):
         raise OSError(ENOSPC, os.strerror(ENOSPC))
+    with part_of(target) as part:
+        with part.open("wb") as file:
+            write(file)
+        put_in_place(part, target)
+
+
+def _write_making_room(target: Path, write: Writer) -> None:
+    try:
+        _write(target, write)
+    except OSError as error:
+        if not (is_disk_full(error) and _make_room(target.parent, _size_of(write))):
+            raise
+        _write(target, write)
+
+
+def _room_in(folder: Path) -> int:
+    """Return the bytes that backups may still take. On the data's own volume they leave the office room to work."""
+    return shutil.disk_usage(folder).free - (LEAST_FREE if _is_beside_data(folder) else 0)
+
+
+def _make_room(folder: Path, size: int) -> bool:
+    """Delete this computer's oldest backups, down to two, if that makes enough room. Return whether it did."""
+    lacking = size + LARGEST_CLUSTER - _room_in(folder)
+    if lacking <= 0:  # there seems to be room, so what is deleted may not help
+        return False
+    spare = [saved for saved in shelf.own_in(folder) if saved.is_complete][:-LEAST_KEPT]
+    for count, oldest in enumerate(spare, 1):
+        lacking -= oldest.path.stat().st_size
+        if lacking <= 0:
+            for saved in spare[:count]:
+                saved.path.unlink()
+            return True
+    return False
+
+
+class _ByteCounter:
+    """Stands for a file, and only counts what is written to it."""
+
+    size = 0
+
+    def write(self, content: bytes) -> int:
+        self.size += len(content)
+        return len(content)
+
+    def flush(self) -> None:
+        """Do nothing, since nothing is kept."""
+
+
+def _size_of(write: Writer) -> int:
+    counter = _ByteCounter()
+    write(cast("IO[bytes]", counter))
+    return counter.size
 
 
 @contextmanager
@@ -189,7 +285,7 @@ def _noting_trouble(folder: Path) -> Iterator[None]:
         yield
     except OSError as error:
         is_there = os.path.isdir(folder)  # noqa: PTH112 - `Path.is_dir` raises for a drive that was pulled out
-        _write(TROUBLE, Trouble.FULL if is_disk_full(error) else Trouble.UNWRITABLE if is_there else Trouble.GONE)
+        notes.write(TROUBLE, Trouble.FULL if is_disk_full(error) else Trouble.UNWRITABLE if is_there else Trouble.GONE)
         raise
     if last_trouble():
-        _write(TROUBLE, "")
+        notes.write(TROUBLE, "")

@@ -6,13 +6,11 @@ from contextlib import suppress
 from pathlib import Path
 from typing import IO, NamedTuple
 
-from django.conf import settings
 from django.core.files.storage import default_storage
 
+from config.backups.notes import copies_folder
 from config.backups.working import put_in_place, working_folder
 from documents.sandbox.limits import MEGABYTE
-
-COPIES = "copies"  # in the data folder
 
 
 class Entry(NamedTuple):
@@ -32,10 +30,6 @@ class Entry(NamedTuple):
 
 
 Listing = dict[str, Entry]  # by the name in the storage
-
-
-def copies_folder() -> Path:
-    return Path(settings.DATA_DIR) / COPIES
 
 
 def _store() -> Path:

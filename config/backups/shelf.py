@@ -1,66 +1,162 @@
-"""The backup files in one folder: their names, and which of them stay.
+"""The backup files in one folder: their names, whose they are, and which of them stay.
 
-A name ends in a running number. That number gives the order in which they were made, whatever the clock said.
+A name ends in a running number, which gives the order in the folder whatever the clock said. It also names the computer
+that wrote the file, and only that computer deletes it.
 """
 
+import platform
 import re
+from collections.abc import Collection, Iterable
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
+from hashlib import sha256
+from heapq import merge
+from operator import attrgetter
 from pathlib import Path
 
+from django.conf import settings
 from django.utils import timezone
 
+from config.backups import notes, retention
 from config.backups.file import records_runs
 from config.backups.keys import key_in_use, mark_of
 from evaluation.base.core.installation.clock import is_date_in_doubt
 
-# earlier releases wrote no number; a download has a key but no number, and is never deleted
+# Up to 0.7.0 no name had a computer or a copy, and up to 0.6.0 none had a number.
 NAME = re.compile(
-    r"duty-(?P<month>\d{6})\d\d-\d{6}(-key\d{4}-n(?P<number>\d+))?"
+    r"duty-(?P<time>\d{8}-\d{6})(-key(?P<key>\d{4})(-pc(?P<computer>[0-9a-f]{6}))?(-c(?P<copy>\d+))?(-n(?P<number>\d+))?)?"
     r"(?P<incomplete>-incomplete)?\.tar\.gz\.age(?P<part>\.part)?"
 )
+TIME = "%Y%m%d-%H%M%S"
+FIRST_COMPUTER = "first-computer"  # a note: the computer to which the names without a computer belong
 
 
 @dataclass(frozen=True, order=True, slots=True)
 class Saved:
+    """A backup file, as its name describes it. `copy` is the serial number of the automatic copy that it holds."""
+
     number: int
     path: Path
-    month: str
+    made_at: datetime
+    key: str
+    computer: str
+    copy: int | None
     is_complete: bool
 
+    @property
+    def is_download(self) -> bool:
+        """Return whether a person saved it from the browser. Such a file is never deleted."""
+        return bool(self.key) and not self.number
 
-def saved_in(folder: Path) -> list[Saved]:
-    """Return the files that this program wrote, in the order in which it made them."""
-    matches = ((path, NAME.fullmatch(path.name)) for path in folder.iterdir())
-    return sorted(
-        Saved(int(match["number"] or 0), path, match["month"], not (match["incomplete"] or match["part"]))
-        for path, match in matches
-        if match
+
+def this_computer() -> str:
+    """Return a mark of this data folder on this computer. A copy of the folder has another, wherever it lies."""
+    try:
+        machine = Path("/etc/machine-id").read_bytes().strip()
+    except OSError:
+        machine = b""
+    return sha256(repr((machine or platform.node(), str(settings.DATA_DIR))).encode()).hexdigest()[:6]
+
+
+def _read_name(path: Path) -> Saved | None:
+    if (match := NAME.fullmatch(path.name)) is None:
+        return None
+    try:
+        made_at = datetime.strptime(match["time"], TIME).replace(tzinfo=timezone.get_default_timezone())
+    except ValueError:
+        return None
+    return Saved(
+        number=int(match["number"] or 0),
+        path=path,
+        made_at=made_at,
+        key=match["key"] or "",
+        computer=match["computer"] or "",
+        copy=int(match["copy"]) if match["copy"] else None,
+        is_complete=not (match["incomplete"] or match["part"]),
     )
 
 
-def name_for(made_at: datetime, number: int) -> str:
-    return f"duty-{timezone.localtime(made_at):%Y%m%d-%H%M%S}-key{mark_of(key_in_use())}-n{number}.tar.gz.age"
+def saved_in(folder: Path) -> list[Saved]:
+    """Return the backups of all computers, in the order in which they were written."""
+    return sorted(filter(None, map(_read_name, folder.iterdir())))
+
+
+def own_in(folder: Path) -> list[Saved]:
+    """Return the backups that this computer wrote or took over, in the order in which they were written."""
+    computer = this_computer()
+    marks = {computer, ""} if notes.read(FIRST_COMPUTER) in {computer, ""} else {computer}
+    return [saved for saved in saved_in(folder) if saved.computer in marks and not saved.is_download]
+
+
+def claim_unmarked_names() -> None:
+    """Note that the files of earlier releases are this computer's, so that a copy of its data leaves them alone."""
+    if not notes.read(FIRST_COMPUTER):
+        notes.write(FIRST_COMPUTER, this_computer())
+
+
+def take_over(folder: Path, computer: str) -> None:
+    """Make the backups of a computer that this one replaces its own. Those of earlier releases come with them."""
+    notes.write(FIRST_COMPUTER, this_computer())
+    for saved in saved_in(folder):
+        if computer and saved.computer == computer:
+            saved.path.rename(saved.path.with_name(saved.path.name.replace(f"-pc{computer}", f"-pc{this_computer()}")))
+
+
+def last_number(folder: Path) -> int:
+    return max((saved.number for saved in saved_in(folder)), default=0)
+
+
+def name_for(made_at: datetime, number: int, *, copy: int | None = None) -> str:
+    origin = f"pc{this_computer()}" if copy is None else f"pc{this_computer()}-c{copy}"
+    return f"duty-{timezone.localtime(made_at):{TIME}}-key{mark_of(key_in_use())}-{origin}-n{number}.tar.gz.age"
 
 
 def next_in(folder: Path) -> Path:
     """Return the path of a backup that is made now."""
-    number = max((saved.number for saved in saved_in(folder)), default=0) + 1
-    return folder / name_for(timezone.now(), number)
+    return folder / name_for(timezone.now(), last_number(folder) + 1)
 
 
-def rotate(folder: Path, *, keep: int, months: int = 0) -> None:
-    """Keep the last `keep` complete backups, and the last one of each of `months` earlier months.
+def newest_first(folders: Iterable[Path]) -> list[Saved]:
+    """Return the complete backups in some folders. Numbers order those of one folder, and dates the rest."""
+    series: list[list[Saved]] = []
+    for folder in folders:
+        with suppress(OSError):
+            complete = [saved for saved in reversed(saved_in(folder)) if saved.is_complete]
+            series.append([saved for saved in complete if saved.number])
+            series.append([saved for saved in complete if not saved.number])
+    return list(merge(*series, key=attrgetter("made_at"), reverse=True))
 
-    Nothing is deleted while the date is in doubt.
-    """
-    everything = saved_in(folder)
-    complete = [saved for saved in everything if saved.is_complete]
-    if not complete or (records_runs() and is_date_in_doubt()):
+
+def keep_days(folder: Path) -> None:
+    """Keep this computer's last backup of each of seven days and six earlier months."""
+    complete = _own_complete(folder)
+    days = retention.periods(complete, lambda saved: saved.made_at.date())
+    recent = days if _is_date_in_doubt() else days[-retention.DAYS :]
+    _keep_only(folder, [day[-1] for day in recent], months=retention.MONTHS)
+
+
+def keep_last(folder: Path, count: int, *, months: int) -> None:
+    """Keep this computer's last `count` backups, and the last one of each of `months` earlier months."""
+    if not _is_date_in_doubt():
+        _keep_only(folder, _own_complete(folder)[-count:], months=months)
+
+
+def _own_complete(folder: Path) -> list[Saved]:
+    return [saved for saved in own_in(folder) if saved.is_complete]
+
+
+def _is_date_in_doubt() -> bool:
+    return records_runs() and is_date_in_doubt()
+
+
+def _keep_only(folder: Path, recent: Collection[Saved], *, months: int) -> None:
+    """Delete this computer's other backups. An incomplete one stays for as long as an older, complete one is recent."""
+    if not recent:
         return
-    last_of_month = {saved.month: saved for saved in complete if saved.month != complete[-1].month}
-    monthly = sorted(last_of_month.values(), reverse=True)[:months]
-    oldest_recent = complete[-keep:][0]
-    for saved in everything:
-        if saved < oldest_recent and saved not in monthly:
+    earlier_months = retention.periods(_own_complete(folder), lambda saved: f"{saved.made_at:%Y%m}")[:-1]
+    monthly = [month[-1] for month in reversed(earlier_months)][:months]
+    for saved in own_in(folder):
+        stays = saved in recent or saved in monthly or (not saved.is_complete and saved > min(recent))
+        if not stays:
             saved.path.unlink()

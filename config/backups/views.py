@@ -5,7 +5,6 @@ from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_not_required
 from django.core.exceptions import ValidationError
-from django.core.files.uploadedfile import TemporaryUploadedFile
 from django.core.files.uploadhandler import TemporaryFileUploadHandler
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
@@ -32,6 +31,7 @@ from config.backups.forms import (
 )
 from config.backups.restoring import prepare_restore, waiting_folder
 from config.backups.saving import log_everywhere, send_backup
+from config.backups.shelf import Saved
 from documents.forms.answering import answer_form, posted
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest, safe_path
@@ -178,8 +178,8 @@ def choose_second_place(request: MemberRequest) -> HttpResponse:
     if not keys.key_in_use():
         return redirect("backup_key")
 
-    def choose(*, place: Path) -> None:
-        folder = second_place.choose(place)
+    def choose(*, place: Path, replacing: Saved | None) -> None:
+        folder = second_place.choose(place, replacing=replacing)
         log_everywhere(by, "backup.set_second_place", folder=str(folder))
         if second_place.is_on_another_disk(folder):
             messages.success(request, _("From now on every backup is also written there, whenever it is connected."))
@@ -243,12 +243,9 @@ def restore_backup(request: HttpRequest) -> HttpResponse:
 
 @csrf_protect
 def _restore(request: HttpRequest) -> HttpResponse:
-    def prepare(*, file: TemporaryUploadedFile, key: str) -> None:
-        prepare_restore(Path(file.temporary_file_path()), key)
-
     return answer_form(
         request,
-        prepare,
+        prepare_restore,
         RestoreForm(posted(request), request.FILES or None),
         template="backups/restore.html",
         then=lambda _nothing: render(request, "backups/restoring.html"),

@@ -10,6 +10,7 @@ from voting.database import enable_secure_delete, scrub
 from voting.keys import store as keys
 from voting.models import PaperEntry, Poll
 from voting.models.ballot import Ballot, Envelope, Remark, SignedBook
+from voting.signals import poll_voided
 from voting.states import SlipStatus, State
 from voting.transitions import action, log_event, require_reason
 
@@ -39,6 +40,7 @@ def destroy_unread(poll: Poll, by: Actor, second: SecondOfficer | None, reason: 
     set_box_key(poll, "")
     log_event(poll, by, "void_poll", second=second, reason=reason, was=poll.state)
     poll.state = State.VOID
+    poll_voided.send(type(poll), poll=poll)
     code = poll.code
 
     def destroy_remains() -> None:

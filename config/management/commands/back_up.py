@@ -31,6 +31,9 @@ Its number is {mark}. Print it or save it on a stick, and keep it in the safe, n
 REPLACING = """WARNING: there is a key already (number {mark}). The new one replaces it for later backups.
 Earlier backups open only with the old key: keep it as long as you keep them.
 注意：已有密钥（编号 {mark}），此后的备份将改用新密钥。以前的备份只能用旧密钥打开，请继续保管。"""
+REPLACES = """Another computer wrote backups of this office there, such as {file}.
+该位置有另一台电脑为本单位保存的备份。
+Does this computer replace it, and take them over? Type yes / 本机取代那台电脑并接管这些备份的，请输入 yes: """
 NOTHING_TO_SAVE = 3  # exit status: `duty upgrade` goes on
 EMPTY = """Nothing was saved: no office is set up in {folder}. If your data is elsewhere, set DATA_DIR to its folder.
 未备份：{folder} 中还没有建立单位。数据在别处的，请用 DATA_DIR 指明文件夹。"""
@@ -56,6 +59,11 @@ class Command(BaseCommand):
             "--months", type=int, default=0, metavar="N", help="with --keep: also keep one of each of N earlier months"
         )
         parser.add_argument("--second-place", type=Path, metavar="FOLDER", help="choose where second copies go")
+        parser.add_argument(
+            "--take-over",
+            action="store_true",
+            help="with --second-place: this computer replaces the one that wrote there",
+        )
         parser.add_argument("--also-there", action="store_true", help="copy the file to the second place, if chosen")
         parser.add_argument("--accept-missing", action="store_true", help="stop expecting files that are missing now")
 
@@ -68,7 +76,7 @@ class Command(BaseCommand):
         if folder:
             _refuse_what_cannot_be_saved(folder)
         if options["second_place"]:
-            self._choose(options["second_place"])
+            self._choose(options["second_place"].absolute(), take_over=options["take_over"])
         if options["new_key"]:
             self._make_key()
         if folder:
@@ -79,7 +87,7 @@ class Command(BaseCommand):
             self.stdout.write(f"Accepted as lost: {name}")
         saved = self._save(folder)
         if options["keep"]:
-            shelf.rotate(folder, keep=options["keep"], months=options["months"])
+            shelf.keep_last(folder, options["keep"], months=options["months"])
         if options["also_there"] and second_place.chosen_folder():
             self._deliver(saved)
 
@@ -90,9 +98,11 @@ class Command(BaseCommand):
         key = backup.make_key()
         self.stdout.write(NEW_KEY.format(key=key, mark=mark_of(key_in_use())))
 
-    def _choose(self, place: Path) -> None:
+    def _choose(self, place: Path, *, take_over: bool) -> None:
+        other = second_place.latest_of_another_computer(place)
+        is_replaced = other and (take_over or _says_yes(REPLACES.format(file=other.path)))
         try:
-            folder = second_place.choose(place.absolute())
+            folder = second_place.choose(place, replacing=other if is_replaced else None)
         except Refusal as refusal:
             raise CommandError(str(refusal)) from refusal
         self.stdout.write(f"Second copies go to {folder}.\n第二份备份将存入上述文件夹。")
@@ -107,10 +117,7 @@ class Command(BaseCommand):
         """A person is asked. A script is only warned, since it cannot answer."""
         if public := key_in_use():
             self.stderr.write(REPLACING.format(mark=mark_of(public)))
-            if (
-                sys.stdin.isatty()
-                and input("Replace the key? Type yes / 确定更换密钥请输入 yes: ").strip().lower() != "yes"
-            ):
+            if sys.stdin.isatty() and not _says_yes("Replace the key? Type yes / 确定更换密钥请输入 yes: "):
                 raise CommandError("The key was not replaced, and nothing was saved.\n密钥未更换，也未备份。")
 
     def _save(self, folder: Path) -> Path:
@@ -121,6 +128,7 @@ class Command(BaseCommand):
             )
         remove_remains()
         try:
+            shelf.claim_unmarked_names()
             target = shelf.next_in(folder)
             incomplete = folder / target.name.replace(".tar", "-incomplete.tar")
             missing = backup.back_up(target, incomplete)
@@ -137,6 +145,11 @@ class Command(BaseCommand):
         if second_place.is_on_another_disk(folder):
             second_place.note_departure()
         return target
+
+
+def _says_yes(question: str) -> bool:
+    """Ask the person at the terminal. A script cannot answer, which counts as no."""
+    return sys.stdin.isatty() and input(question).strip().lower() == "yes"
 
 
 def _refuse_what_cannot_be_saved(folder: Path) -> None:

@@ -16,8 +16,8 @@ from django.db.migrations.loader import MigrationLoader
 
 from config.backups import transfer
 from config.backups.damage import ASIDE
+from config.backups.notes import COPIES
 from config.backups.routine import EARLIER_UPGRADE_COPIES
-from config.backups.shared_files import COPIES
 from config.places import program
 from config.serving.programs import only_program
 from config.upgrading import refuse_unknown_data

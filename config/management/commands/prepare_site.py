@@ -16,7 +16,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
 from config.background.settings import EMBEDDED
-from config.backups import copies
+from config.backups import copies, shelf
 from config.backups.damage import find_damage
 from config.backups.transfer import tables
 from config.backups.working import remove_remains
@@ -79,6 +79,7 @@ class Command(RepairingCommand):
         refuse_data_of_a_trial_version()
         with copies.alone():
             copies.delete_unused_files()  # of a copy that was killed
+            shelf.claim_unmarked_names()
         call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
         call_command("collectstatic", verbosity=0, interactive=False, clear=True)
         if is_demo := demo and _may_take_demo_data():

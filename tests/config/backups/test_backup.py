@@ -18,7 +18,8 @@ from django.db import connection
 from pytest_django import Settings
 
 from config.backups import file as backup
-from config.backups import transfer
+from config.backups import second_place, shelf, transfer
+from config.backups.keys import key_in_use, mark_of
 from evaluation.administration.log.models import LogSeal
 from evaluation.base.core.installation import schema
 from evaluation.base.core.models import LastRun
@@ -79,6 +80,7 @@ def test_a_file_deleted_with_its_row_meanwhile_is_not_missing(old: Path, monkeyp
 
 @pytest.mark.slow
 def test_a_backup_is_on_the_disk_before_an_older_one_is_deleted(old: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    shelf.claim_unmarked_names()
     written: list[tuple[int, bool]] = []
     monkeypatch.setattr(os, "fsync", lambda handle: written.append((os.fstat(handle).st_ino, old.exists())))
     call_command("back_up", old.parent, keep=1)
@@ -172,6 +174,22 @@ def test_the_last_backups_that_were_made_stay_whatever_their_dates(old: Path) ->
         file.touch()
     made = [back_up_after(days, old.parent, keep=3) for days in (365, 366, 0, 1, 2)]
     assert set(old.parent.glob("*.age")) == {*made[-3:], *others}
+
+
+@pytest.mark.slow
+def test_the_command_deletes_no_backup_of_another_computer(old: Path) -> None:
+    (other := old.with_name("duty-20200102-030000-key1234-pc000000-n1.tar.gz.age")).touch()
+    made = [back_up_after(days, old.parent, keep=1) for days in (0, 0)]
+    assert set(old.parent.glob("*.age")) == {other, made[-1]}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("take_over", [False, True])
+def test_the_command_takes_over_a_folder_only_when_told(old: Path, tmp_path_factory, take_over) -> None:
+    (folder := tmp_path_factory.mktemp("drive") / "duty-backups-aaaaaa").mkdir()
+    (folder / f"duty-20200102-030000-key{mark_of(key_in_use())}-pc000000-n1.tar.gz.age").touch()
+    call_command("back_up", second_place=folder.parent, take_over=take_over)
+    assert (second_place.chosen_folder() == folder, len(shelf.own_in(folder))) == (take_over, int(take_over))
 
 
 @pytest.mark.slow

@@ -22,7 +22,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from config.backups import file as backup
-from config.backups import keys
+from config.backups import keys, second_place
 from config.backups.restoring import waiting_folder
 from config.format_one import FORMAT_TWO
 from config.management.commands import back_up, migrate
@@ -172,6 +172,29 @@ def test_a_backup_of_any_size_waits_until_the_site_is_stopped(monkeypatch: pytes
     call_command("finish_restore")
     assert (loaded, waiting_folder().exists()) == ([waiting_folder()], False)
     assert default_storage.exists("papers/plan.docx")
+
+
+@pytest.mark.slow
+@on_one_computer
+def test_the_restore_page_offers_the_newest_backup_on_a_stick_first(tmp_path_factory, monkeypatch) -> None:
+    stick = tmp_path_factory.mktemp("stick")
+    newest_first = [
+        stick / "duty-backups-bbbbbb/duty-20270302-090000-key1234-pc00000b-c2-n2.tar.gz.age",
+        stick / "duty-backups-bbbbbb/duty-20280301-090000-key1234-pc00000b-c1-n1.tar.gz.age",  # by a wrong clock
+        stick / "duty-20270220-090000-key1234.tar.gz.age",
+        stick / "duty-backups-aaaaaa/duty-20270201-090000-key1234-n9.tar.gz.age",
+    ]
+    for file in (*newest_first, stick / "duty-backups-aaaaaa/duty-20270401-090000-key1234-n10.tar.gz.age.part"):
+        file.parent.mkdir(exist_ok=True)
+        file.touch()
+    newest_first[0].write_bytes(a_backup())
+    monkeypatch.setattr(second_place, "other_drives", lambda: [stick])
+    browser = Client(HTTP_HOST="127.0.0.1")
+    offered = re.findall(r'name="found" value="(.+?)".*?( checked)?>', browser.get("/set-up/restore/").text)
+    assert offered == [(str(file), " checked" if file == newest_first[0] else "") for file in newest_first]
+    for refused in ({"key": KEY}, {"key": KEY, "found": str(stick)}):
+        assert browser.post("/set-up/restore/", refused).status_code == 422
+    assert "正在恢复备份" in browser.post("/set-up/restore/", {"key": KEY, "found": offered[0][0]}).text
 
 
 @pytest.mark.slow

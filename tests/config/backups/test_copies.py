@@ -2,6 +2,7 @@
 
 import errno
 import io
+import os
 import re
 import shutil
 import sqlite3
@@ -21,7 +22,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from config.backups import copies, keys, routine, second_place, working
+from config.backups import copies, keys, retention, routine, second_place, shelf, working
 from config.backups import file as backup
 from config.backups.damage import ASIDE
 from config.backups.restoring import waiting_folder
@@ -42,6 +43,7 @@ from evaluation.cycle.single.outline import Outline
 from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.people import join
 from tests.voting.hall import Hall, make_poll
+from voting.actions.void_poll import void_poll
 from voting.models import Poll
 from voting.states import State
 from workflows import health
@@ -119,6 +121,15 @@ def deputies_in(database):
         return saved.execute("SELECT count(*) FROM roster_deputy").fetchone()[0]
 
 
+def states_in(database):
+    with closing(sqlite3.connect(database)) as saved:
+        return [state for (state,) in saved.execute("SELECT state FROM voting_poll")]
+
+
+def days_in(folder):
+    return [saved.made_at.date() for saved in shelf.saved_in(folder)]
+
+
 def numbers_in(folder):
     return sorted(int(re.search(r"-n(\d+)", file.name)[1]) for file in folder.glob("duty-*-n*"))
 
@@ -141,11 +152,11 @@ def test_the_last_seven_stay_by_their_order_and_share_their_files(data, work):
 
 
 def test_no_copy_is_deleted_while_the_date_is_in_doubt(work):
-    for _ in range(copies.KEPT):
+    for _ in range(retention.DAYS):
         work(DAY)
-    assert len(work(365 * DAY)) == copies.KEPT + 1
+    assert len(work(365 * DAY)) == retention.DAYS + 1
     believe_date()
-    assert len(work(DAY)) == copies.KEPT
+    assert len(work(DAY)) == retention.DAYS
 
 
 def test_a_lost_file_stays_in_the_copies_and_a_deleted_one_leaves(people, work):
@@ -190,10 +201,47 @@ def test_a_certified_and_a_recorded_count_are_each_followed_by_a_copy(people, wo
     assert "此前不能自动备份" in signed_in(people.insider).get("/").text
     Meeting.objects.update(poll_code=meeting.poll_code)
     room.close().count().certify()
-    assert [copy.reason for copy in sweep()] == ["daily", "count"]
+    _yesterdays, certified = sweep()
+    assert certified.reason == "count"
     computer.shift(1)
     record_tally(meeting=meeting, sheet=signed_sheet(list(meeting.plan.assessments.all())), by=people.insider)
-    assert [copy.reason for copy in sweep()] == ["daily", "count", "count"]
+    _yesterdays, recorded = sweep()
+    assert (recorded.reason, recorded.serial) == ("count", certified.serial + 1)
+
+
+def test_a_vote_has_a_copy_just_before_it_opens_and_one_once_it_is_voided(work):
+    work(DAY)
+    room = Hall(make_poll()).enrol().print().hand_out(12).open()
+    assert states_in(copies.latest_good_copy().database) == [State.PRINTED]
+    void_poll(poll=room.poll, by=room.chief, second=room.second(), reason="停电")
+    assert states_in(sweep()[-1].database) == [State.VOID]
+
+
+def test_a_copy_that_fails_or_cannot_begin_does_not_hold_up_a_vote(work, monkeypatch):
+    before = work(DAY)
+    monkeypatch.setattr(routine, "LONGEST_WAIT_OF_VOTE", 1)
+    with copies.alone():
+        assert Hall(make_poll()).enrol().print().hand_out(12).open().poll.state == State.OPEN
+    Poll.objects.update(state=State.VOID)
+    monkeypatch.setattr(backup, "save_database", lambda _folder: 1 / 0)
+    assert Hall(make_poll()).enrol().print().hand_out(12).open().poll.state == State.OPEN
+    assert copies.kept_copies() == before
+
+
+def test_many_counts_in_one_day_push_out_no_earlier_day(stick, work):
+    *earlier, _today = [work(DAY)[-1] for _ in range(retention.DAYS)]
+    for _count in range(retention.DAYS):
+        routine.after_vote()
+        work(HOUR / 12)
+    assert copies.kept_copies()[:-1] == earlier
+    assert days_in(stick) == [timezone.localdate(copy.made_at) for copy in copies.kept_copies()]
+
+
+def test_the_copy_before_an_upgrade_stays_for_seven_days(work):
+    work(DAY)
+    upgrade = copies.make_copy(copies.Reason.UPGRADE)
+    assert upgrade in work(HOUR)
+    assert [upgrade in work(DAY) for _ in range(retention.DAYS)] == [True] * 6 + [False]
 
 
 def test_a_vote_that_opens_during_the_copy_is_not_kept(data, work, monkeypatch):
@@ -305,6 +353,82 @@ def test_a_second_place_that_refuses_loses_nothing_and_says_so(stick, work, cler
     assert f"第二存放位置{words}" in clerk().get("/").text
     work(HOUR)
     assert "第二存放位置" not in clerk().get("/").text
+
+
+def test_deleting_the_copies_on_the_computer_does_not_stop_delivery(stick, work, data):
+    for _ in range(retention.DAYS + 2):
+        work(DAY)
+    for folder in data.glob("copies/0*"):
+        shutil.rmtree(folder)
+    work(DAY)
+    with backup.unpacked(shelf.saved_in(stick)[-1].path, KEY) as folder:
+        assert deputies_in(folder / backup.SQLITE) == Deputy.objects.count()
+
+
+@pytest.mark.parametrize(("lacking", "left"), [(0.5, [2, 3, 4, 5]), (1.5, [3, 4, 5]), (2.5, [1, 2, 3, 4])])
+def test_a_full_stick_gives_up_the_oldest_down_to_two_and_only_if_that_helps(stick, work, monkeypatch, lacking, left):
+    def free_on(path):
+        used = sum(file.stat().st_size for file in stick.iterdir())
+        return SimpleNamespace(free=int(capacity - used) if path == stick else 100 * 2**30)
+
+    def put_if_it_fits(part, target):
+        if free_on(stick).free < 0:
+            raise OSError(errno.ENOSPC, "full")
+        working.put_in_place(part, target)
+
+    default_storage.save("photo.jpg", ContentFile(os.urandom(2**20)))
+    for _ in range(4):
+        work(DAY)
+    capacity = (5 - lacking) * shelf.saved_in(stick)[-1].path.stat().st_size
+    monkeypatch.setattr(shutil, "disk_usage", free_on)
+    monkeypatch.setattr(second_place, "put_in_place", put_if_it_fits)
+    monkeypatch.setattr(second_place, "_is_beside_data", lambda _folder: False)
+    work(DAY)
+    assert (numbers_in(stick), second_place.last_trouble()) == (left, None if 5 in left else "full")
+
+
+@pytest.fixture
+def move(data, settings, monkeypatch):
+    """Go on with a copy of the data folder, as another computer would."""
+
+    def to_another_computer(*, with_copies):
+        other = shutil.copytree(data, data.with_name("other"))
+        if not with_copies:
+            shutil.rmtree(other / "copies")
+        settings.DATA_DIR, settings.MEDIA_ROOT = other, other / "files"
+
+    return to_another_computer
+
+
+def test_a_computer_with_copied_data_deletes_no_backup_of_the_first(stick, work, move):
+    (stick / "duty-20200101-030000-key1234-n1.tar.gz.age").touch()
+    work(DAY)
+    of_the_first = set(stick.iterdir())
+    move(with_copies=True)
+    for pause in (HOUR, *[DAY] * retention.DAYS):
+        work(pause)
+    assert (len(of_the_first), len(shelf.own_in(stick))) == (2, retention.DAYS)
+    assert of_the_first < set(stick.iterdir())
+
+
+@pytest.mark.parametrize("replaces", ["yes", "no"])
+def test_after_a_restore_the_clerk_says_whether_the_folder_is_taken_over(stick, work, move, clerk, replaces):
+    work(DAY)
+    work(DAY)
+    move(with_copies=False)
+    asked = clerk().post(reverse("second_place"), {"folder": stick.parent})
+    assert (asked.status_code, 'name="replaces"' in asked.text, second_place.chosen_folder()) == (422, True, None)
+    clerk().post(reverse("second_place"), {"folder": stick.parent, "replaces": replaces})
+    work(DAY)
+    assert (second_place.chosen_folder() == stick) == (replaces == "yes")
+    assert (numbers_in(stick), len(shelf.own_in(stick))) == {"yes": ([1, 2, 3], 3), "no": ([1, 2], 0)}[replaces]
+
+
+def test_a_new_office_on_the_same_computer_leaves_the_folder_of_the_former_alone(stick, work, data):
+    work(DAY)
+    shutil.rmtree(data / "copies")
+    backup.make_key()
+    assert second_place.choose(stick.parent) != stick
 
 
 def test_a_new_key_gets_the_copies_anew(stick, work):

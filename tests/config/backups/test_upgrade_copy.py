@@ -2,16 +2,19 @@
 
 import shutil
 from contextlib import closing
+from datetime import timedelta
 from types import SimpleNamespace
 
 import environ
 import pytest
+import time_machine
 from django.core.management import CommandError
 from django.db.backends.sqlite3.base import DatabaseWrapper
 from django.db.utils import ConnectionHandler
+from django.utils import timezone
 
 from config import upgrading
-from config.backups import copies
+from config.backups import copies, retention
 from config.backups import file as backup
 from config.options.databases import database
 
@@ -81,7 +84,10 @@ def test_whoever_went_back_and_worked_on_gets_a_new_copy(laptop, true_copy):
 
 
 def test_ctrl_c_puts_the_copy_back_and_pushes_out_no_other(laptop):
-    made = [upgrade(laptop) for _ in range(copies.KEPT + 1)]
+    made = []
+    for day in range(retention.DAYS + 1):
+        with time_machine.travel(timezone.now() + timedelta(days=day)):
+            made.append(upgrade(laptop))
     with pytest.raises(KeyboardInterrupt):
         upgrade(laptop, KeyboardInterrupt())
     assert run(laptop, "SELECT name FROM django_migrations") == [(1,)]

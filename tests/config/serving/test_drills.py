@@ -230,7 +230,7 @@ def test_a_kill_during_a_backup_leaves_nothing_behind(office, tmp_path):
         database.execute("UPDATE roster_deputy SET phone = '1'")
     with office.served(after=DAY) as site:
         deadline = time.monotonic() + WITHIN
-        while not list(stick.glob("*/*-n2.*.part")):
+        while not list(stick.glob("*/*-c2-*.part")):
             assert time.monotonic() < deadline
             time.sleep(0.05)
         family = site.children()

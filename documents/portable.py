@@ -7,10 +7,11 @@ Each function has its twin for Windows; `tests/windows` runs the product with th
 import ctypes
 import os
 import signal
+import struct
 import subprocess
 import time
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from io import IOBase
 from pathlib import Path
 from tempfile import mkstemp
@@ -39,6 +40,7 @@ _PAUSE: Final = 0.01  # seconds between two tries to lock, where the system cann
 _STANDARD_INPUT: Final = -10
 _QUICK_EDIT: Final = 0x40
 _EXTENDED_FLAGS: Final = 0x80  # without it Windows leaves QuickEdit as it is
+_VOLUME_DISK_EXTENTS: Final = 0x560000  # IOCTL_VOLUME_GET_VOLUME_DISK_EXTENTS
 _jobs: Final[WeakKeyDictionary[subprocess.Popen[bytes], Any]] = WeakKeyDictionary()  # Windows' Job Objects
 
 
@@ -188,6 +190,29 @@ def replace_process(command: Sequence[str]) -> None:
 def is_open_to_all(folder: Path) -> bool:
     """Whether every account may look into it. False on Windows, where the mode says nothing about that."""
     return UNIX and bool(folder.stat().st_mode & 0o007)
+
+
+def windows_share(path: Path) -> str:
+    """Return the network share that holds a resolved path on Windows; nothing for a local drive."""
+    return path.drive if path.drive.startswith("\\\\") else ""
+
+
+def windows_disks(path: Path) -> frozenset[str]:
+    """Return the numbers of the disks under a resolved path on Windows; none if Windows does not say."""
+    try:
+        import win32file  # type: ignore[import-untyped]  # noqa: PLC0415 - exists on Windows only
+    except ImportError:
+        return frozenset()
+    try:
+        volume = win32file.GetVolumeNameForVolumeMountPoint(win32file.GetVolumePathName(str(path))).rstrip("\\")
+        sharing = win32file.FILE_SHARE_READ | win32file.FILE_SHARE_WRITE
+        # asks for no access, so it needs no administrator
+        with closing(win32file.CreateFile(volume, 0, sharing, None, win32file.OPEN_EXISTING, 0, None)) as handle:
+            answer = bytes(win32file.DeviceIoControl(handle, _VOLUME_DISK_EXTENTS, None, 1024))
+    except win32file.error:
+        return frozenset()
+    (count,) = struct.unpack_from("<I", answer)  # then extents of 24 bytes, each beginning with its disk's number
+    return frozenset(str(struct.unpack_from("<I", answer, 8 + 24 * index)[0]) for index in range(count))
 
 
 def sync_folder(folder: Path) -> None:

@@ -59,6 +59,12 @@ def is_backed_up_since(seconds: float) -> bool:
     return last_run("backup") >= seconds
 
 
+def last_backup_for_key_in_use() -> datetime | None:
+    """Return when a backup file was last saved, unless the key has been replaced since."""
+    runs = dict(LastRun.objects.filter(name__in=("backup", NEW_KEY)).values_list("name", "at"))
+    return None if NEW_KEY in runs else runs.get("backup")
+
+
 def key_replaced() -> None:
     """Record that the backup key was replaced. Earlier backups need the old key, which may be lost."""
     record_run(NEW_KEY)

@@ -57,6 +57,13 @@ class PlaceUnwritable(Refusal):
     now = _("Choose another drive or a USB stick.")
 
 
+class NothingToCarry(Refusal):
+    code = "backup.nothing_to_carry"
+    what = _("Nothing was saved.")
+    why = _("There is no backup file for the key in use yet.")
+    now = _("Save a backup, and copy it to a USB stick first.")
+
+
 class KeyKeptByServer(Refusal):
     code = "backup.key_kept_by_server"
     what = _("The key was not replaced.")

@@ -60,7 +60,7 @@ class KeepKeyForm(forms.Form):
 
 
 class SecondPlaceForm(forms.Form):
-    """Gives `place`, the folder that was entered or else the drive that was selected, and `replacing`.
+    """Gives `place`, the folder that was entered or else the drive that was selected, and the answers.
 
     What the place itself cannot tell is asked when the form comes back.
     """
@@ -88,7 +88,18 @@ class SecondPlaceForm(forms.Form):
             return {}
         if not typed:
             raise forms.ValidationError({"folder": _("Select a drive or enter a folder.")})
-        return {"place": Path(typed), "replacing": self._replaced_computer(Path(typed))}
+        place = Path(typed)
+        return {"place": place, "replacing": self._replaced_computer(place), "said_off_the_disk": self._is_off(place)}
+
+    def _is_off(self, place: Path) -> bool | None:
+        if not second_place.cannot_be_located(place):
+            return None
+        return self._ask(
+            "off_the_disk",
+            _("The system cannot tell which disk this place is on. Where is it?"),
+            _("On a USB stick, another disk or another computer"),
+            _("On this computer's own disk, or I do not know"),
+        )
 
     def _replaced_computer(self, place: Path) -> Saved | None:
         if (other := second_place.latest_of_another_computer(place)) is None:

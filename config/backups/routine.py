@@ -10,6 +10,7 @@ import shutil
 import time
 from contextlib import suppress
 from hashlib import sha256
+from secrets import token_hex
 from threading import Lock
 
 from axes.models import AccessLog
@@ -124,11 +125,14 @@ def plan_delivery() -> None:
         jobs.enqueue(kind=DELIVER, key=f"{DELIVER}:{sha256(attempt.encode()).hexdigest()}", congress_id=None)
 
 
+def request_delivery() -> None:
+    """Have a place that was just chosen served at once."""
+    jobs.enqueue(kind=DELIVER, key=f"{DELIVER}:{token_hex()}", congress_id=None)
+
+
 @runner(DELIVER, style=Style.LONG, bulk=True)
 def deliver(_work: Work) -> None:
-    if settings.KEEPS_COPIES:  # the job may have moved to a server with the data
-        with copies.alone():
-            second_place.deliver_copies()
+    copy_and_deliver()
 
 
 @runner(COPY, style=Style.LONG, bulk=True)
@@ -137,9 +141,12 @@ def copy_if_due(_work: Work) -> None:
 
 
 def copy_and_deliver() -> None:
-    """Do at once what the two jobs would do later."""
-    if settings.KEEPS_COPIES and Congress.objects.exists():
+    """Give the second place the data as it is now. If no copy can be made, it still gets those that it lacks."""
+    if not (settings.KEEPS_COPIES and Congress.objects.exists()):  # a job may have moved to a server with the data
+        return
+    try:
         _copy_if_possible()
+    finally:
         with copies.alone():
             second_place.deliver_copies()
 

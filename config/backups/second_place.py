@@ -4,15 +4,12 @@ In the place that the office chose, the program makes one folder with a name of 
 another stick under the same drive letter, or the empty mount point of a missing drive, gets nothing.
 """
 
-import json
 import os
 import shutil
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
-from datetime import datetime
 from enum import StrEnum
-from errno import ENOSPC
+from errno import EFBIG, ENOSPC
 from functools import partial
 from itertools import takewhile
 from pathlib import Path
@@ -23,20 +20,20 @@ from typing import IO, cast
 from django.conf import settings
 from django.utils import timezone
 
-from config.backups import copies, notes, retention, shelf
+from config.backups import copies, departure, disks, notes, retention, shelf
 from config.backups import file as backup
 from config.backups.copies import Copy
-from config.backups.errors import PlaceInsideData, PlaceMissing, PlaceUnwritable
+from config.backups.errors import NothingToCarry, PlaceInsideData, PlaceMissing, PlaceUnwritable
 from config.backups.keys import key_in_use, mark_of
 from config.backups.shelf import Saved
 from config.backups.working import part_of, put_in_place
 from documents.disk import is_disk_full
-from workflows.health import LEAST_FREE
+from workflows.health import LEAST_FREE, last_backup_for_key_in_use
 
 FOLDER = "duty-backups-"  # how the name of the program's folder begins
 LEAST_KEPT = 2  # backups that stay on a full stick
 LARGEST_CLUSTER = 128 * 1024  # bytes that a file may take beyond its size
-CHOSEN, TROUBLE, LEFT = "second-place", "second-place-trouble", "left-the-disk.json"  # notes
+CHOSEN, TROUBLE, LOCATION = "second-place", "second-place-trouble", "second-place-location"  # notes
 MOUNTS = ("media/*", "media/*/*", "run/media/*/*", "mnt/*")
 
 type Writer = Callable[[IO[bytes]], object]
@@ -46,15 +43,13 @@ class Trouble(StrEnum):
     FULL = "full"
     UNWRITABLE = "unwritable"
     GONE = "gone"
+    TOO_LARGE = "too_large"  # for one file of a FAT32 stick
 
 
-@dataclass(frozen=True, slots=True)
-class Departure:
-    """The last time that a copy left the disk. `serial`: of the latest copy at that time. `key`: its public half."""
-
-    at: datetime
-    serial: int
-    key: str
+class Location(StrEnum):
+    OFF_THE_DISK = "off"
+    SAME_DISK = "same"
+    UNKNOWN = ""
 
 
 def chosen_folder() -> Path | None:
@@ -66,36 +61,42 @@ def last_trouble() -> Trouble | None:
     return next((trouble for trouble in Trouble if trouble == notes.read(TROUBLE)), None)
 
 
-def last_departure() -> Departure | None:
-    with suppress(ValueError, TypeError):
-        at, serial, key = json.loads(notes.read(LEFT))
-        return Departure(datetime.fromisoformat(at), serial, key)
-    return None
+def location() -> Location:
+    """Return where the chosen place lies, as the system last found or, where it could not tell, as the clerk said."""
+    return next((known for known in Location if known == notes.read(LOCATION)), Location.UNKNOWN)
 
 
-def note_departure() -> None:
-    latest = copies.latest_copy()
-    notes.write(LEFT, json.dumps([timezone.now().isoformat(), latest.serial if latest else 0, key_in_use()]))
-
-
-def _is_beside_data(folder: Path) -> bool:
-    return folder.stat().st_dev == Path(settings.DATA_DIR).stat().st_dev
-
-
-def is_on_another_disk(folder: Path) -> bool:
-    return not _is_beside_data(folder)
+def _note_location(folder: Path, *, said_off_the_disk: bool | None = None) -> None:
+    if (is_off := disks.is_off_the_disk(folder)) is None:
+        is_off = said_off_the_disk
+    if is_off is not None:
+        notes.write(LOCATION, Location.OFF_THE_DISK if is_off else Location.SAME_DISK)
+    if is_off is False:
+        departure.distrust_earlier_note()
 
 
 def other_drives() -> list[Path]:
-    """Return the drives and sticks that can be offered: letters on Windows, mount points elsewhere."""
+    """Return the volumes other than the data's that can be written to: letters on Windows, mount points elsewhere."""
     letters = (Path(f"{letter}:/") for letter in ascii_uppercase[2:])
     mounted = (path for pattern in MOUNTS for path in sorted(Path("/").glob(pattern)) if os.path.ismount(path))
     drives = []
     for path in (*filter(Path.is_absolute, letters), *mounted):
         with suppress(OSError):
-            if is_on_another_disk(path) and os.access(path, os.W_OK):
+            if not disks.is_beside_data(path) and os.access(path, os.W_OK):
                 drives.append(path)
     return drives
+
+
+def drives_to_offer() -> list[Path]:
+    """Return the other drives, without the partitions of the data's own disk."""
+    return [drive for drive in other_drives() if disks.is_off_the_disk(drive) is not False]
+
+
+def cannot_be_located(place: Path) -> bool:
+    """Return whether only a person can say if a place is off the disk. False for one that cannot be chosen anyway."""
+    with suppress(OSError):
+        return place.is_absolute() and place.is_dir() and disks.is_off_the_disk(place) is None
+    return False
 
 
 def _folders_in(place: Path) -> list[Path]:
@@ -121,10 +122,11 @@ def latest_of_another_computer(place: Path) -> Saved | None:
     return None
 
 
-def choose(place: Path, *, replacing: Saved | None = None) -> Path:
+def choose(place: Path, *, replacing: Saved | None = None, said_off_the_disk: bool | None = None) -> Path:
     """Make the program's folder in a place, and return it. Raises PlaceMissing, PlaceInsideData, PlaceUnwritable.
 
     `replacing`: a backup there of the computer that this one replaces. Its folder and its backups are taken over.
+    `said_off_the_disk`: a person's answer, which counts only where the system cannot tell.
     """
     try:
         if not (place.is_absolute() and place.is_dir()):
@@ -139,7 +141,9 @@ def choose(place: Path, *, replacing: Saved | None = None) -> Path:
             shelf.take_over(folder, replacing.computer)
     except OSError as error:
         raise PlaceUnwritable(place=place) from error
+    notes.write(LOCATION, Location.UNKNOWN)
     notes.write(CHOSEN, str(folder))
+    _note_location(folder, said_off_the_disk=said_off_the_disk)
     notes.write(TROUBLE, "")
     return folder
 
@@ -189,7 +193,27 @@ def deliver_copies() -> None:
         for number, copy in reversed(numbered):  # the latest first: the stick may be pulled out at any moment
             if copy.is_good():
                 _deliver(copy, folder / shelf.name_for(copy.made_at, number, copy=copy.serial))
+        _note_location(folder)
+        if location() == Location.OFF_THE_DISK and (delivered := _latest_copy_in(folder)):
+            departure.note_departure(delivered.made_at)
         shelf.keep_days(folder)
+
+
+def _latest_copy_in(folder: Path) -> Copy | None:
+    """Return the latest copy if the folder holds it."""
+    latest = copies.latest_copy()
+    return latest if latest and any(_holds(saved, latest) for saved in shelf.own_in(folder)) else None
+
+
+def note_carried_away() -> None:
+    """Record the clerk's word that she has taken the newest backup file away. Raises NothingToCarry."""
+    moments = [saved] if (saved := last_backup_for_key_in_use()) else []
+    with suppress(OSError):
+        if (folder := present_folder()) and (delivered := _latest_copy_in(folder)):
+            moments.append(delivered.made_at)
+    if not moments:
+        raise NothingToCarry
+    departure.note_departure(max(moments))
 
 
 def _deliver(copy: Copy, target: Path) -> None:
@@ -197,8 +221,6 @@ def _deliver(copy: Copy, target: Path) -> None:
     write = partial(backup.write_archive, pack=partial(copies.pack, copy))
     if copy == copies.latest_copy():
         _write_making_room(target, write)
-        if is_on_another_disk(target.parent):
-            note_departure()
         return
     try:
         _write(target, write)
@@ -218,12 +240,15 @@ def deliver_file(source: Path) -> Path:
     with _noting_trouble(folder):
         target = shelf.next_in(folder)
         _write_making_room(target, write)
+        _note_location(folder)
+        if location() == Location.OFF_THE_DISK:
+            departure.note_departure()
         shelf.keep_days(folder)
     return target
 
 
 def _write(target: Path, write: Writer) -> None:
-    if _is_beside_data(target.parent) and _room_in(target.parent) < _size_of(write):
+    if disks.is_beside_data(target.parent) and _room_in(target.parent) < _size_of(write):
         raise OSError(ENOSPC, os.strerror(ENOSPC))
     with part_of(target) as part:
         with part.open("wb") as file:
@@ -242,7 +267,7 @@ def _write_making_room(target: Path, write: Writer) -> None:
 
 def _room_in(folder: Path) -> int:
     """Return the bytes that backups may still take. On the data's own volume they leave the office room to work."""
-    return shutil.disk_usage(folder).free - (LEAST_FREE if _is_beside_data(folder) else 0)
+    return shutil.disk_usage(folder).free - (LEAST_FREE if disks.is_beside_data(folder) else 0)
 
 
 def _make_room(folder: Path, size: int) -> bool:
@@ -284,8 +309,15 @@ def _noting_trouble(folder: Path) -> Iterator[None]:
     try:
         yield
     except OSError as error:
-        is_there = os.path.isdir(folder)  # noqa: PTH112 - `Path.is_dir` raises for a drive that was pulled out
-        notes.write(TROUBLE, Trouble.FULL if is_disk_full(error) else Trouble.UNWRITABLE if is_there else Trouble.GONE)
+        notes.write(TROUBLE, _trouble_of(error, folder))
         raise
-    if last_trouble():
-        notes.write(TROUBLE, "")
+    notes.write(TROUBLE, "")
+
+
+def _trouble_of(error: OSError, folder: Path) -> Trouble:
+    if is_disk_full(error):
+        return Trouble.FULL
+    if error.errno == EFBIG:
+        return Trouble.TOO_LARGE
+    is_there = os.path.isdir(folder)  # noqa: PTH112 - `Path.is_dir` raises for a drive that was pulled out
+    return Trouble.UNWRITABLE if is_there else Trouble.GONE

@@ -1,7 +1,7 @@
 """What the home page and the system status say about the copies and the second place."""
 
 from collections.abc import Iterator
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from django.conf import settings
 from django.db.models import QuerySet
@@ -11,20 +11,24 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from config.backups import copies, second_place
+from config.backups.departure import LEFT_THE_DISK, last_departure
 from config.backups.keys import key_in_use
 from config.backups.routine import NO_ROOM, votes_under_way
-from config.backups.second_place import Trouble
+from config.backups.second_place import Location, Trouble
 from evaluation.base.core.hooks import PROMPTS
+from evaluation.base.core.installation.clock import is_date_in_doubt
+from evaluation.base.core.models import LastRun
 from evaluation.base.core.pages.asks import Ask
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Meeting
 from voting.models import Poll
-from workflows.health import OLDEST_BACKUP, HealthCheck, last_run
+from workflows.health import HealthCheck, last_run
 from workflows.hooks import BACKUP_CHECKS
 from workflows.real_data import holds_real_data
 
 LONGEST_VOTE = timedelta(days=1)
+LONGEST_ON_ONE_DISK = timedelta(days=7)
 
 
 def _forgotten_votes() -> QuerySet[Poll]:
@@ -49,6 +53,8 @@ def copy_signs() -> Iterator[HealthCheck]:
         yield _trouble_sign() or _second_place_sign()
     elif sign := _trouble_sign():
         yield sign
+    elif last_run("backup"):  # until then, `last_backup_check` warns
+        yield _servers_sign()
 
 
 def _copies_sign() -> HealthCheck:
@@ -72,6 +78,9 @@ def _trouble_sign() -> HealthCheck | None:
         Trouble.FULL: _("The second place for backups is full. Earlier backups are untouched."),
         Trouble.UNWRITABLE: _("The second place for backups cannot be written to. Earlier backups are untouched."),
         Trouble.GONE: _("The second place for backups was disconnected. Earlier backups are untouched."),
+        Trouble.TOO_LARGE: _(
+            "The second place for backups takes no file this large. It needs exFAT or NTFS, not FAT32."
+        ),
     }
     page = "second_place" if settings.KEEPS_COPIES else ""
     return HealthCheck(
@@ -80,18 +89,45 @@ def _trouble_sign() -> HealthCheck | None:
 
 
 def _second_place_sign() -> HealthCheck:
-    left, latest = second_place.last_departure(), copies.latest_copy()
-    remedy = _("Plug in the second place, or choose another.")
-    if second_place.chosen_folder() is None:
-        remedy = _("Choose a second place for backups.")
+    """Return a sign that is well only if the latest data, or data of the last week, has left the disk."""
+    left, latest = last_departure(), copies.latest_copy()
     if left is None:
-        is_well, state = False, _("No backup has left this computer's disk yet. If the disk fails, all data is lost.")
+        is_well, state = False, _departure_in_words(None)
     elif left.key != key_in_use():
         is_well, state = False, _("The backup key has been replaced, and no backup for it has left this computer yet.")
     else:
-        is_recent = abs(timezone.now() - left.at).total_seconds() < OLDEST_BACKUP
-        is_well = is_recent or latest is None or latest.serial == left.serial
-        state = _("A backup last left this computer's disk on %(day)s.") % {
-            "day": date_format(timezone.localdate(left.at))
-        }
-    return HealthCheck("second_place", is_well, state, remedy, "second_place")
+        is_unchanged = latest is not None and left.rows != "" and latest.rows == left.rows
+        is_well, state = is_unchanged or _is_recent(left.at), _departure_in_words(left.at)
+    return HealthCheck("second_place", is_well, state, _second_place_remedy(), "second_place")
+
+
+def _second_place_remedy() -> str:
+    if second_place.chosen_folder() is None or not key_in_use():
+        return _("Choose a second place for backups.")
+    return {
+        Location.OFF_THE_DISK: _("Plug in the second place and wait a minute, or choose another."),
+        Location.SAME_DISK: _("The second place is on this computer's own disk. Choose a USB stick or another disk."),
+        Location.UNKNOWN: _("It is not known which disk the second place is on. Plug it in and choose it again."),
+    }[second_place.location()]
+
+
+def _servers_sign() -> HealthCheck:
+    left = LastRun.objects.filter(name=LEFT_THE_DISK).values_list("at", flat=True).first()
+    if second_place.chosen_folder() is None:
+        remedy = _("Ask the person who looks after the server to choose a second place for backups.")
+    elif second_place.location() == Location.OFF_THE_DISK:
+        remedy = _("Ask the person who looks after the server to check the nightly backup.")
+    else:
+        remedy = _("The second place is not known to be on another disk. Ask the person who looks after the server.")
+    return HealthCheck("second_place", left is not None and _is_recent(left), _departure_in_words(left), remedy)
+
+
+def _is_recent(moment: datetime) -> bool:
+    return abs(timezone.now() - moment) < LONGEST_ON_ONE_DISK and not is_date_in_doubt()
+
+
+def _departure_in_words(moment: datetime | None) -> str:
+    if moment is None:
+        return _("No backup has left this computer's disk yet. If the disk fails, all data is lost.")
+    day = date_format(timezone.localdate(moment))
+    return _("The latest backup outside this computer's disk is of %(day)s.") % {"day": day}

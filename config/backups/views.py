@@ -18,8 +18,8 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
 from config.backups import file as backup
-from config.backups import keys, second_place
-from config.backups.errors import FilesMissing, KeyKeptByServer, KeyOutdated, NoKey
+from config.backups import keys, routine, second_place
+from config.backups.errors import FilesMissing, KeyKeptByServer, KeyOutdated
 from config.backups.forms import (
     BackupForm,
     KeepKeyForm,
@@ -31,12 +31,13 @@ from config.backups.forms import (
 )
 from config.backups.restoring import prepare_restore, waiting_folder
 from config.backups.saving import log_everywhere, send_backup
+from config.backups.second_place import Location
 from config.backups.shelf import Saved
 from documents.forms.answering import answer_form, posted
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.requests import MemberRequest, safe_path
+from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.views.keepers import backup_keeper_of
-from evaluation.base.roster.views.set_up import JUST_SET_UP, turned_away
+from evaluation.base.roster.views.set_up import turned_away
 from workflows.health import backup_checks, is_backed_up_since, key_replaced, last_run
 
 OFFERED = "backup_key"  # session: the public half of a key that was shown and is not in use yet
@@ -111,9 +112,6 @@ def backup_key(request: MemberRequest) -> HttpResponse:
             raise KeyKeptByServer
         return _offer_key(request)
 
-    # whoever has only just chosen the password on the set-up page is not asked for it
-    if request.method == "GET" and request.session.pop(JUST_SET_UP, False) and not mark:
-        return _offer_key(request)
     form = ReplaceKeyForm(request) if mark else PasswordForm(request)
     return answer_form(
         request, offer, form, template="backups/new_key.html", facts={"mark": mark}, then=lambda sheet: sheet
@@ -123,13 +121,8 @@ def backup_key(request: MemberRequest) -> HttpResponse:
 def _offer_key(request: MemberRequest) -> HttpResponse:
     key = keys.new_key()
     request.session[OFFERED] = keys.public_half(key)
-    facts = _sheet(key) | {"form": KeepKeyForm(initial={"key": key}), "later": _page_after(request)}
+    facts = _sheet(key) | {"form": KeepKeyForm(initial={"key": key})}
     return render(request, "backups/key_sheet.html", facts)
-
-
-def _page_after(request: MemberRequest) -> str:
-    """Return the page to which the steps of the set-up lead; nothing outside of the set-up."""
-    return safe_path(request, request.GET["next"]) if "next" in request.GET else ""
 
 
 def _sheet(key: str) -> dict[str, object]:
@@ -156,9 +149,8 @@ def keep_backup_key(request: MemberRequest) -> HttpResponse:
             backup.use_key(public)
         request.session.pop(OFFERED, None)
 
-    later = _page_after(request)
     if settings.KEEPS_COPIES:
-        message, then = _("The key is in use."), reverse("second_place", query={"next": later} if later else None)
+        message, then = _("The key is in use."), reverse("second_place")
     else:
         message, then = _("The key is in use. Now save a backup."), reverse("back_up")
     return answer_form(
@@ -166,7 +158,7 @@ def keep_backup_key(request: MemberRequest) -> HttpResponse:
         use,
         KeepKeyForm(request.POST),
         template="backups/key_sheet.html",
-        facts=_sheet(key) | {"later": later},
+        facts=_sheet(key),
         message=message,
         then=redirect(then),
     )
@@ -178,33 +170,31 @@ def choose_second_place(request: MemberRequest) -> HttpResponse:
     if not keys.key_in_use():
         return redirect("backup_key")
 
-    def choose(*, place: Path, replacing: Saved | None) -> None:
-        folder = second_place.choose(place, replacing=replacing)
+    def choose(*, place: Path, replacing: Saved | None, said_off_the_disk: bool | None) -> None:
+        folder = second_place.choose(place, replacing=replacing, said_off_the_disk=said_off_the_disk)
+        routine.request_delivery()
         log_everywhere(by, "backup.set_second_place", folder=str(folder))
-        if second_place.is_on_another_disk(folder):
+        if second_place.location() == Location.OFF_THE_DISK:
             messages.success(request, _("From now on every backup is also written there, whenever it is connected."))
         else:
             words = _("Backups are written to that folder. It is on this computer's disk, so copy it to a USB stick.")
             messages.warning(request, words)
 
-    later = _page_after(request)
     return answer_form(
         request,
         choose,
-        SecondPlaceForm(posted(request), drives=second_place.other_drives()),
+        SecondPlaceForm(posted(request), drives=second_place.drives_to_offer()),
         template="backups/second_place.html",
-        facts={"place": second_place.chosen_folder(), "later": later},
-        then=redirect(later or "back_up"),
+        facts={"place": second_place.chosen_folder()},
+        then=redirect("back_up"),
     )
 
 
 @require_POST
 def carried_away(request: MemberRequest) -> HttpResponse:
     """The clerk says that a backup has left the computer, which the program cannot see."""
-    by = _laptops_keeper(request)
-    if not keys.key_in_use():
-        raise NoKey
-    second_place.note_departure()
+    by = _keeper(request)
+    second_place.note_carried_away()
     log_everywhere(by, "backup.carry_away")
     return redirect("back_up")
 

@@ -9,11 +9,12 @@ from typing import Any
 from django.conf import settings
 from django.core.management import BaseCommand, CommandError
 
+from config.backups import departure, disks, second_place, shelf
 from config.backups import file as backup
-from config.backups import second_place, shelf
 from config.backups.damage import find_damage
 from config.backups.errors import DatabaseDamaged
 from config.backups.keys import key_in_use, mark_of
+from config.backups.second_place import Location
 from config.backups.working import remove_remains
 from config.places import program
 from documents.errors import Refusal
@@ -34,6 +35,10 @@ Earlier backups open only with the old key: keep it as long as you keep them.
 REPLACES = """Another computer wrote backups of this office there, such as {file}.
 该位置有另一台电脑为本单位保存的备份。
 Does this computer replace it, and take them over? Type yes / 本机取代那台电脑并接管这些备份的，请输入 yes: """
+WHICH_DISK = """The system cannot tell which disk this folder is on. 系统无法判断该文件夹在哪块磁盘上。
+Is it on another disk or another computer? Type yes / 在另一块磁盘或另一台电脑上的，请输入 yes: """
+SAME_DISK = """WARNING: this folder is not known to be on another disk. System status will go on warning.
+注意：不能确定该文件夹在另一块磁盘上，“系统运行情况”将继续提醒。"""
 NOTHING_TO_SAVE = 3  # exit status: `duty upgrade` goes on
 EMPTY = """Nothing was saved: no office is set up in {folder}. If your data is elsewhere, set DATA_DIR to its folder.
 未备份：{folder} 中还没有建立单位。数据在别处的，请用 DATA_DIR 指明文件夹。"""
@@ -64,6 +69,9 @@ class Command(BaseCommand):
             action="store_true",
             help="with --second-place: this computer replaces the one that wrote there",
         )
+        parser.add_argument(
+            "--off-disk", action="store_true", help="the folder is on another disk, if the system cannot tell"
+        )
         parser.add_argument("--also-there", action="store_true", help="copy the file to the second place, if chosen")
         parser.add_argument("--accept-missing", action="store_true", help="stop expecting files that are missing now")
 
@@ -76,7 +84,9 @@ class Command(BaseCommand):
         if folder:
             _refuse_what_cannot_be_saved(folder)
         if options["second_place"]:
-            self._choose(options["second_place"].absolute(), take_over=options["take_over"])
+            self._choose(
+                options["second_place"].absolute(), take_over=options["take_over"], off_disk=options["off_disk"]
+            )
         if options["new_key"]:
             self._make_key()
         if folder:
@@ -86,6 +96,9 @@ class Command(BaseCommand):
         for name in backup.accept_missing() if options["accept_missing"] else ():
             self.stdout.write(f"Accepted as lost: {name}")
         saved = self._save(folder)
+        is_off = disks.is_off_the_disk(folder)
+        if is_off or (is_off is None and options["off_disk"]):
+            departure.note_departure()
         if options["keep"]:
             shelf.keep_last(folder, options["keep"], months=options["months"])
         if options["also_there"] and second_place.chosen_folder():
@@ -98,14 +111,17 @@ class Command(BaseCommand):
         key = backup.make_key()
         self.stdout.write(NEW_KEY.format(key=key, mark=mark_of(key_in_use())))
 
-    def _choose(self, place: Path, *, take_over: bool) -> None:
+    def _choose(self, place: Path, *, take_over: bool, off_disk: bool) -> None:
         other = second_place.latest_of_another_computer(place)
         is_replaced = other and (take_over or _says_yes(REPLACES.format(file=other.path)))
+        is_off = off_disk or (second_place.cannot_be_located(place) and _says_yes(WHICH_DISK))
         try:
-            folder = second_place.choose(place, replacing=other if is_replaced else None)
+            folder = second_place.choose(place, replacing=other if is_replaced else None, said_off_the_disk=is_off)
         except Refusal as refusal:
             raise CommandError(str(refusal)) from refusal
         self.stdout.write(f"Second copies go to {folder}.\n第二份备份将存入上述文件夹。")
+        if second_place.location() != Location.OFF_THE_DISK:
+            self.stderr.write(SAME_DISK)
 
     def _deliver(self, saved: Path) -> None:
         try:
@@ -142,8 +158,6 @@ class Command(BaseCommand):
         if backup.records_runs():
             backed_up()
         self.stdout.write(f"Saved {target} ({target.stat().st_size / 1024**2:.1f} MB).\n备份已保存。")
-        if second_place.is_on_another_disk(folder):
-            second_place.note_departure()
         return target
 
 

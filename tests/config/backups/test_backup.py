@@ -17,8 +17,8 @@ from django.core.management import CommandError, call_command
 from django.db import connection
 from pytest_django import Settings
 
+from config.backups import disks, second_place, shelf, transfer
 from config.backups import file as backup
-from config.backups import second_place, shelf, transfer
 from config.backups.keys import key_in_use, mark_of
 from evaluation.administration.log.models import LogSeal
 from evaluation.base.core.installation import schema
@@ -218,6 +218,23 @@ def test_a_server_copies_its_backup_to_the_second_place(old: Path, tmp_path_fact
         back_up_after(2, old.parent, also_there=True)
     assert not folder.exists()
     assert "已断开" in str([sign.words for sign in health.slow_checks() if not sign.well])
+
+
+@pytest.mark.slow
+def test_a_server_warns_until_its_backup_has_left_the_disk_and_a_week_after(old: Path, tmp_path_factory, monkeypatch):
+    def advice_after(days: int) -> str:
+        with time_machine.travel(datetime(2030, 1, 15, 12, tzinfo=UTC) + timedelta(days)):
+            [sign] = [sign for sign in health.backup_checks(may_save=False) if sign.name == "second_place"]
+        return "" if sign.well else str(sign.now)
+
+    drive = tmp_path_factory.mktemp("drive")
+    monkeypatch.setattr(disks, "is_off_the_disk", lambda folder: None if folder.is_relative_to(drive) else False)
+    back_up_after(0, old.parent, also_there=True)
+    assert "指定备份的第二存放位置" in advice_after(0)
+    back_up_after(1, old.parent, also_there=True, second_place=drive)
+    assert "不能确定" in advice_after(1)
+    back_up_after(2, old.parent, also_there=True, second_place=drive, off_disk=True)
+    assert (advice_after(8), "检查每晚的备份" in advice_after(10)) == ("", True)
 
 
 def test_an_empty_installation_gives_neither_backup_nor_key(old: Path) -> None:

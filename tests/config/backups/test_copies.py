@@ -2,6 +2,7 @@
 
 import errno
 import io
+import json
 import os
 import re
 import shutil
@@ -22,7 +23,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from config.backups import copies, keys, retention, routine, second_place, shelf, working
+from config.backups import copies, disks, keys, retention, routine, second_place, shelf, working
 from config.backups import file as backup
 from config.backups.damage import ASIDE
 from config.backups.restoring import waiting_folder
@@ -109,7 +110,7 @@ def clerk(people, signed_in):
 def stick(tmp_path, monkeypatch, clerk, computer):
     """The program's folder on a stick that the clerk has chosen."""
     (place := tmp_path / "stick").mkdir()
-    monkeypatch.setattr(second_place, "is_on_another_disk", lambda folder: folder.is_relative_to(place))
+    monkeypatch.setattr(disks, "is_off_the_disk", lambda folder: folder.is_relative_to(place))
     backup.use_key(keys.public_half(KEY))
     clerk().post(reverse("second_place"), {"folder": f'"{place}"'})
     [folder] = place.iterdir()
@@ -339,7 +340,9 @@ def test_a_stick_that_was_away_gets_what_it_missed_and_another_one_gets_nothing(
     assert "请接上第二存放位置" not in clerk().get("/").text
 
 
-@pytest.mark.parametrize(("number", "words"), [(errno.ENOSPC, "已满"), (errno.EROFS, "无法写入")])
+@pytest.mark.parametrize(
+    ("number", "words"), [(errno.ENOSPC, "已满"), (errno.EROFS, "无法写入"), (errno.EFBIG, "存不下")]
+)
 def test_a_second_place_that_refuses_loses_nothing_and_says_so(stick, work, clerk, monkeypatch, number, words):
     def refuse(_part, _target):
         raise OSError(number, "refused")
@@ -382,7 +385,7 @@ def test_a_full_stick_gives_up_the_oldest_down_to_two_and_only_if_that_helps(sti
     capacity = (5 - lacking) * shelf.saved_in(stick)[-1].path.stat().st_size
     monkeypatch.setattr(shutil, "disk_usage", free_on)
     monkeypatch.setattr(second_place, "put_in_place", put_if_it_fits)
-    monkeypatch.setattr(second_place, "_is_beside_data", lambda _folder: False)
+    monkeypatch.setattr(disks, "is_beside_data", lambda _folder: False)
     work(DAY)
     assert (numbers_in(stick), second_place.last_trouble()) == (left, None if 5 in left else "full")
 
@@ -448,9 +451,47 @@ def test_a_folder_on_the_same_disk_or_a_download_leaves_the_to_do_until_one_is_c
     work(HOUR)
     health.backed_up()
     assert numbers_in(second_place.chosen_folder()) == [1]
-    assert "本机磁盘之外还没有备份" in clerk().get("/").text
+    assert all(words in clerk().get("/").text for words in ("本机磁盘之外还没有备份", "就在本机磁盘上"))
     clerk().post(reverse("carried_away"))
     assert "本机磁盘之外" not in clerk().get("/").text
+
+
+def test_an_old_download_that_is_carried_away_counts_with_its_own_day(clerk, work):
+    backup.use_key(keys.public_half(KEY))
+    assert clerk().post(reverse("carried_away")).status_code == 409
+    health.backed_up()
+    work(8 * DAY)
+    clerk().post(reverse("carried_away"))
+    assert "本机磁盘之外最近的备份" in clerk().get("/").text
+
+
+@pytest.mark.parametrize("answer", ["yes", "no"])
+def test_the_clerk_is_asked_about_a_place_whose_disk_is_unknown(tmp_path, clerk, work, monkeypatch, answer):
+    monkeypatch.setattr(disks, "is_off_the_disk", lambda _folder: None)
+    backup.use_key(keys.public_half(KEY))
+    assert 'name="off_the_disk"' in clerk().post(reverse("second_place"), {"folder": tmp_path}).text
+    assert second_place.chosen_folder() is None
+    clerk().post(reverse("second_place"), {"folder": tmp_path, "off_the_disk": answer})
+    work(HOUR)
+    assert ("本机磁盘之外" in clerk().get("/").text) == (answer == "no")
+
+
+def test_a_new_second_place_gets_the_data_as_it_is_now(people, work, request):
+    work(HOUR)
+    Deputy.objects.create(congress=people.town, name="示例代表")
+    stick = request.getfixturevalue("stick")
+    run_due()
+    [file] = stick.iterdir()
+    with backup.unpacked(file, KEY) as folder:
+        assert deputies_in(folder / backup.SQLITE) == Deputy.objects.count()
+
+
+def test_a_second_partition_that_the_last_release_trusted_is_warned_of(stick, work, clerk, data, monkeypatch):
+    (data / "copies/left-the-disk.json").write_text(json.dumps([timezone.now().isoformat(), 1, keys.key_in_use()]))
+    assert "本机磁盘之外" not in clerk().get("/").text
+    monkeypatch.setattr(disks, "is_off_the_disk", lambda _folder: False)
+    work(HOUR)
+    assert "本机磁盘之外还没有备份" in clerk().get("/").text
 
 
 def test_a_place_that_cannot_be_used_is_refused(tmp_path, data, clerk, people, signed_in):
@@ -465,21 +506,22 @@ def test_a_place_that_cannot_be_used_is_refused(tmp_path, data, clerk, people, s
         "/proc": "无法写入",
     }
     for folder, words in refusals.items():
-        answer = clerk().post(reverse("second_place"), {"folder": folder})
+        answer = clerk().post(reverse("second_place"), {"folder": folder, "off_the_disk": "no"})
         assert (answer.status_code, words in answer.text) == (422, True), folder
     assert signed_in(people.insider).post(reverse("second_place"), {"folder": tmp_path}).status_code == 404
     assert second_place.chosen_folder() is None
 
 
-def test_the_set_up_shows_the_key_and_asks_for_a_second_place(tmp_path):
+def test_the_key_is_shown_on_the_way_to_a_second_place_and_not_after_the_set_up(tmp_path):
     browser, password = Client(HTTP_HOST="127.0.0.1"), "Qinghe-River-2026"
     office = {"name": "青禾镇人民代表大会", "user_name": "何清", "username": "heqing", "password": password}
-    sheet = browser.post(reverse("set_up"), office | {"level": "town", "meeting": ""}, follow=True).text
-    assert f'href="{reverse("hold_meeting")}">以后再办' in sheet
-    assert "AGE-SECRET" not in browser.get(reverse("backup_key")).text, "later it takes the password"
-    key, keep = re.search(r"AGE-SECRET-KEY-1\w{58}", sheet)[0], re.search(r'action="(\S+keep/\?\S+)"', sheet)[1]
-    asking = browser.post(keep, {"key": key, "kept": "on"})["Location"]
-    assert browser.post(asking, {"folder": tmp_path})["Location"] == reverse("hold_meeting")
+    assert browser.post(reverse("set_up"), office | {"level": "town", "meeting": ""})["Location"] == "/hold/"
+    assert f'href="{reverse("second_place")}"' in browser.get("/").text
+    sheet = browser.post(browser.get(reverse("second_place"))["Location"], {"password_again": password}).text
+    key = re.search(r"AGE-SECRET-KEY-1\w{58}", sheet)[0]
+    asking = browser.post(reverse("keep_backup_key"), {"key": key, "kept": "on"})["Location"]
+    assert f'href="{reverse("second_place")}"' in browser.get("/").text
+    browser.post(asking, {"folder": tmp_path})
     assert (keys.key_in_use(), second_place.chosen_folder().parent) == (keys.public_half(key), tmp_path)
 
 

@@ -5,8 +5,7 @@ from django.contrib.auth import login
 from django.contrib.auth.decorators import login_not_required
 from django.db import connection
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect, render, resolve_url
-from django.urls import reverse
+from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
@@ -20,7 +19,6 @@ from evaluation.base.roster.models import Congress
 from evaluation.base.roster.requests import opened_here_only
 
 LOOPBACK = {"127.0.0.1", "::1"}
-JUST_SET_UP = "just_set_up"  # session: the backup key is shown next
 
 
 @login_not_required
@@ -38,11 +36,9 @@ def set_up(request: HttpRequest) -> HttpResponse:
         # typed by its owner, so it is no initial password
         change_password(user=user, password=password, by=user.memberships.earliest("pk"))
         login(request, user, backend=BACKEND)
-        request.session[JUST_SET_UP] = settings.KEEPS_COPIES
 
     home = "start_year" if request.POST.get("term") else "/"  # the term is asked for the year's work alone
-    first_page = resolve_url("hold_meeting" if "meeting" in request.POST else home)
-    then = redirect(reverse("backup_key", query={"next": first_page}) if settings.KEEPS_COPIES else first_page)
+    then = redirect("hold_meeting" if "meeting" in request.POST else home)
     facts = {"may_restore": connection.vendor == "sqlite"}
     return answer_form(request, begin, form, template="roster/set_up.html", facts=facts, then=then)
 

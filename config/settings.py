@@ -2,15 +2,17 @@
 
 import importlib.util
 from pathlib import Path
+from secrets import token_hex
 from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
 from config.background.settings import EMBEDDED, celery_settings
 from config.options.databases import database, direct_database
-from config.options.environment import Environment, preparing, reading, secret_key
+from config.options.environment import Environment, preparing, reading
 from config.options.logs import log_settings
 from config.options.mail import mail_settings
+from config.options.secret_key import secret_key
 from config.options.security import directory_settings, security_settings
 from config.options.storage import file_storage
 from config.places import ROOT, default_data_folder
@@ -22,7 +24,10 @@ env = Environment()
 DATA_DIR = Path(env("DATA_DIR", default=str(default_data_folder()))).resolve()
 with preparing(DATA_DIR):
     DATA_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
-    SECRET_KEY = secret_key(env, DATA_DIR)
+    _secret_key = secret_key(env, DATA_DIR)
+# While the key is lost, the site shows only the page that explains it. Nothing is signed with the stand-in.
+SECRET_KEY_IS_LOST = not _secret_key
+SECRET_KEY = _secret_key or token_hex()
 
 RELEASE = VERSION
 DEBUG = env.bool("DEBUG", default=False)

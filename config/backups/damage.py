@@ -11,14 +11,15 @@ from django.utils import timezone
 
 from config.backups import copies
 from config.backups import file as backup
+from config.backups.checksums import ASIDE
 from config.backups.errors import DatabaseDamaged
 from config.backups.notes import copies_folder
+from config.backups.rebuilding import rebuild_database
 from config.upgrading import refuse_unknown_data
 from documents.portable import sync_folder
-from evaluation.base.core.installation import demonstration
+from evaluation.base.core.installation import damage, demonstration
 from voting.keys import folder as vote_keys
 
-ASIDE = "damaged"  # in the data folder
 EMPTY = "it is empty or missing, beside the files of an office"
 
 
@@ -31,14 +32,22 @@ def find_damage() -> str:
         return EMPTY if _has_files_of_an_office() else ""
     try:
         backup.check_integrity()
-    except DatabaseDamaged as damage:
-        return str(damage.facts["detail"])
+    except DatabaseDamaged as error:
+        return str(error.facts["detail"])
     # a demonstration that was killed before its first office was saved begins anew
     may_be_empty = demonstration.is_demonstration() and not copies.kept_copies()
     if backup.has_office() or may_be_empty or not _has_files_of_an_office():
         return ""
     refuse_unknown_data(MigrationLoader(connection))  # another version may keep its offices in another table
     return EMPTY
+
+
+def repair_if_damaged() -> str:
+    """Rebuild a damaged database from its rows, and return what is still wrong. No program may be using it."""
+    if (detail := find_damage()) and rebuild_database():
+        damage.clear_mark()
+        return find_damage()
+    return detail
 
 
 def _has_files_of_an_office() -> bool:

@@ -1,6 +1,7 @@
-"""The one page of a site whose database is damaged. It uses neither the database nor a session."""
+"""The one page of a site whose database is damaged or whose secret key is lost. It uses no database and no session."""
 
 from collections.abc import Callable
+from contextlib import suppress
 from http import HTTPStatus
 from pathlib import Path
 from threading import Lock
@@ -17,7 +18,7 @@ from django.views.decorators.csrf import csrf_protect
 from django.views.decorators.debug import sensitive_post_parameters
 
 from config.backups import copies, restoring
-from config.backups.damage import ASIDE
+from config.backups.checksums import ASIDE
 from config.backups.forms import RestoreForm
 from documents.disk import DiskFull, is_disk_full
 from documents.errors import Refusal
@@ -50,6 +51,11 @@ def _answer(request: HttpRequest) -> HttpResponse:
         return HttpResponse(status=HTTPStatus.SERVICE_UNAVAILABLE, headers={"HX-Refresh": "true"})
     # many computers of Chinese offices are set to English, so only the reader's own choice counts
     with translation.override("en" if request.COOKIES.get(settings.LANGUAGE_COOKIE_NAME) == "en" else "zh-hans"):
+        if damage.may_be_repaired():  # nobody has to choose anything for that
+            with _restoring, suppress(OSError):
+                restoring.request_restart()
+        if restoring.waiting_folder().exists():
+            return _restarting_page()
         if not _is_at_this_computer(request):
             return _page("backups/damaged.html")
         if request.method == "POST" and request.path == RESTORE_PATH:
@@ -68,9 +74,9 @@ def _is_at_this_computer(request: HttpRequest) -> bool:
 @csrf_protect
 def _offer(request: HttpRequest, form: RestoreForm | None = None, refusal: Refusal | None = None) -> HttpResponse:
     if restoring.waiting_folder().exists():
-        return _page("backups/restoring.html")
+        return _restarting_page()
     return _page(
-        "backups/damaged.html",
+        "backups/damaged.html" if damage.is_database_marked() else "backups/key_lost.html",
         form=form or RestoreForm(),
         refusal=refusal,
         copy=copies.latest_good_copy(),
@@ -86,7 +92,8 @@ def _restore(request: HttpRequest) -> HttpResponse:
     try:
         with _restoring:
             if not restoring.waiting_folder().exists():
-                _prepare(request.POST.get("from", ""), form)
+                prepare = _prepare if damage.is_database_marked() else _recover_secret_key
+                prepare(request.POST.get("from", ""), form)
     except Refusal as refusal:
         return _offer(request, form, refusal)
     except OSError as error:
@@ -103,6 +110,19 @@ def _prepare(source: str, form: RestoreForm | None) -> None:
         restoring.prepare_copy(copy)
     elif source == "nothing" and not copies.latest_good_copy():
         restoring.prepare_new_start()
+
+
+def _recover_secret_key(source: str, form: RestoreForm | None) -> None:
+    if form and form.is_valid():
+        restoring.take_secret_key(**form.cleaned_data)
+    elif source == "nothing":
+        restoring.replace_secret_key()
+
+
+def _restarting_page() -> HttpResponse:
+    page = _page("backups/restoring.html" if restoring.has_backup_waiting() else "backups/repairing.html")
+    page["Retry-After"] = "5"
+    return page
 
 
 def _page(template: str, **facts: object) -> HttpResponse:

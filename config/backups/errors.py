@@ -121,3 +121,10 @@ class NotEmpty(Refusal):
     what = NOT_RESTORED
     why = _("This installation already holds data.")
     now = _("Restore the backup in a new installation.")
+
+
+class NoSecretKey(Refusal):
+    code = "backup.no_secret_key"
+    what = NOT_RESTORED
+    why = _("This backup does not hold the system's key file.")
+    now = _("Choose an older backup of this office.")

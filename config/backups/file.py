@@ -110,11 +110,15 @@ def accept_missing() -> list[str]:
     return lost
 
 
+def lost_for_good() -> set[str]:
+    with suppress(FileNotFoundError):
+        return set((settings.DATA_DIR / LOST_FILES).read_text("utf-8", errors="replace").splitlines())
+    return set()
+
+
 def _pack(archive: tarfile.TarFile) -> list[str]:
     """The site may run meanwhile: the database is saved as of one moment, the files after it."""
-    expected = referenced_files()
-    with suppress(FileNotFoundError):
-        expected -= set((settings.DATA_DIR / LOST_FILES).read_text("utf-8").splitlines())
+    expected = referenced_files() - lost_for_good()
     with working_folder() as folder:
         database = save_database(folder)
         archive.add(database, database.name)

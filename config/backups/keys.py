@@ -2,6 +2,7 @@
 
 import re
 import unicodedata
+from contextlib import suppress
 from hashlib import sha256
 
 import pyrage
@@ -28,8 +29,14 @@ def mark_of(public: str) -> str:
 
 
 def key_in_use() -> str:
-    """Its public half; empty if there is none."""
-    return backup.PUBLIC_KEY.read_text().strip() if backup.PUBLIC_KEY.exists() else ""
+    """Return its public half; nothing if there is none, or its file is spoilt."""
+    with suppress(FileNotFoundError, UnicodeDecodeError, pyrage.RecipientError):
+        return str(pyrage.x25519.Recipient.from_str(backup.PUBLIC_KEY.read_text(encoding="ascii").strip()))
+    return ""
+
+
+def is_key_spoilt() -> bool:
+    return backup.PUBLIC_KEY.exists() and not key_in_use()
 
 
 def groups_of(key: str) -> list[str]:

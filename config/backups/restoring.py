@@ -5,7 +5,8 @@ In between `serve` stops the site, whose programs hold the old database and its 
 
 import sqlite3
 import tarfile
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from pathlib import Path
 
 import pyrage
@@ -18,9 +19,10 @@ from django.db.migrations.loader import MigrationLoader
 from config import format_one
 from config.backups import copies
 from config.backups import file as backup
-from config.backups.errors import Damaged, NotEmpty, OfOtherVersion, OfServers, OtherKey, UnfinishedVotes
+from config.backups.errors import Damaged, NoSecretKey, NotEmpty, OfOtherVersion, OfServers, OtherKey, UnfinishedVotes
 from config.backups.keys import mark_of, public_half
 from config.backups.working import working_folder
+from config.options import secret_key
 from config.upgrading import refuse_unknown_data, unfinished_votes
 from evaluation.base.core.installation import damage
 
@@ -35,12 +37,42 @@ def prepare_restore(source: Path, key: str) -> None:
     """Raises a Refusal; nothing is kept then."""
     if connection.vendor != "sqlite":
         raise OfServers
-    if waiting_folder().exists() or (not damage.is_marked() and backup.occupied()):
+    if waiting_folder().exists() or (not damage.is_database_marked() and backup.occupied()):
         raise NotEmpty
+    with _unpacked(source, key) as folder:
+        _check_version(folder / backup.SQLITE)
+        folder.rename(waiting_folder())
+
+
+def request_restart() -> None:
+    """Have `serve` stop the site, repair what it can, and start it again. Nothing is restored."""
+    waiting_folder().mkdir(exist_ok=True)
+
+
+def has_backup_waiting() -> bool:
+    return (waiting_folder() / backup.SQLITE).exists()
+
+
+def take_secret_key(source: Path, key: str) -> None:
+    """Put the secret key of a backup file in the place of the lost one. Raises a Refusal."""
+    with _unpacked(source, key) as folder:
+        if not (secret := secret_key.read_secret_key(folder)):
+            raise NoSecretKey
+    secret_key.put_back(settings.DATA_DIR, secret)
+    request_restart()
+
+
+def replace_secret_key() -> None:
+    secret_key.make_secret_key(settings.DATA_DIR)
+    request_restart()
+
+
+@contextmanager
+def _unpacked(source: Path, key: str) -> Iterator[Path]:
+    """Yield the contents of a backup file, and turn what is wrong with it into a Refusal."""
     try:
         with backup.unpacked(source, key) as folder:
-            _check_version(folder / backup.SQLITE)
-            folder.rename(waiting_folder())
+            yield folder
     except pyrage.DecryptError as error:
         if "No matching keys" in str(error):
             raise OtherKey(mark=mark_of(public_half(key))) from error

@@ -15,15 +15,17 @@ from threading import Lock
 
 from axes.models import AccessLog
 from django.conf import settings
-from django.db import connection
+from django.db import connection, transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
 from config.backups import copies, second_place, transfer
 from config.backups.copies import Reason
 from config.backups.damage import delete_what_was_set_aside
+from config.backups.erasures import remember_erased
 from config.backups.errors import DatabaseDamaged, NoRoom
 from config.backups.keys import key_in_use, mark_of
+from config.backups.repairing import repair_from_copies
 from documents.disk import is_disk_full
 from evaluation.administration.log.models import LogSeal
 from evaluation.base.core import jobs
@@ -62,6 +64,8 @@ def on_event(action: str, **_signal: object) -> None:
     """Receive `event_logged`."""
     if reason := AFTER_ACTION.get(action):
         _request(reason)
+    if action == ERASE_USER.name and settings.KEEPS_COPIES:
+        transaction.on_commit(remember_erased, robust=True)
 
 
 def after_vote(**_signal: object) -> None:
@@ -165,6 +169,7 @@ def _copy_if_possible(*, wait: bool = True) -> None:
 
 
 def _copy_if_due() -> None:
+    repair_from_copies()
     requests = dict(_requests().values_list("name", "at"))
     reason = next((reason for reason, name in REQUESTS.items() if name in requests), Reason.DAILY)
     latest, rows = copies.latest_good_copy(), _rows_checksum()

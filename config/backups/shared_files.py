@@ -22,7 +22,7 @@ class Entry(NamedTuple):
 
     @property
     def path(self) -> Path:
-        return _store() / self.sha256
+        return content_path(self.sha256)
 
     @property
     def is_kept(self) -> bool:
@@ -34,6 +34,10 @@ Listing = dict[str, Entry]  # by the name in the storage
 
 def _store() -> Path:
     return copies_folder() / "files"
+
+
+def content_path(checksum: str) -> Path:
+    return _store() / checksum
 
 
 def sha256_of(path: Path) -> str:

@@ -10,9 +10,10 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from config.backups import copies, second_place
+from config.backups import copies, notes, second_place
 from config.backups.departure import LEFT_THE_DISK, last_departure
-from config.backups.keys import key_in_use
+from config.backups.keys import is_key_spoilt, key_in_use
+from config.backups.repairing import missing_files
 from config.backups.routine import NO_ROOM, votes_under_way
 from config.backups.second_place import Location, Trouble
 from evaluation.base.core.hooks import PROMPTS
@@ -29,6 +30,7 @@ from workflows.real_data import holds_real_data
 
 LONGEST_VOTE = timedelta(days=1)
 LONGEST_ON_ONE_DISK = timedelta(days=7)
+REPAIRS_SHOWN = timedelta(days=30)
 
 
 def _forgotten_votes() -> QuerySet[Poll]:
@@ -48,8 +50,12 @@ def finish_forgotten_votes(who: Membership) -> Iterator[Ask]:
 
 @BACKUP_CHECKS.register
 def copy_signs() -> Iterator[HealthCheck]:
+    if is_key_spoilt():
+        problem = _("The backup key on this computer is damaged, so no backup can leave it.")
+        yield HealthCheck("backup_key", well=False, words=problem, now=_("Replace a lost key"), page="backup_key")
     if settings.KEEPS_COPIES:
         yield _copies_sign()
+        yield from _repair_signs()
         yield _trouble_sign() or _second_place_sign()
     elif sign := _trouble_sign():
         yield sign
@@ -69,6 +75,22 @@ def _copies_sign() -> HealthCheck:
         return HealthCheck("copies", well=True, words=_("The first automatic backup is about to be made."))
     day = date_format(timezone.localtime(latest.made_at), "DATETIME_FORMAT")
     return HealthCheck("copies", well=True, words=_("Last automatic backup on this computer: %(day)s.") % {"day": day})
+
+
+def _repair_signs() -> Iterator[HealthCheck]:
+    if repaired := notes.repairs_since((timezone.now() - REPAIRS_SHOWN).timestamp()):
+        report = _(
+            "Lost or damaged files were repaired in the last 30 days (%(count)s in all), such as “%(name)s”. "
+            "If this happens again, have the disk checked."
+        )
+        yield HealthCheck("repairs", well=True, words=report % {"count": len(repaired), "name": repaired[-1]})
+    if missing := missing_files():
+        problem = _(
+            "Stored files are lost or damaged (%(count)s in all), such as “%(name)s”. No automatic backup has them."
+        )
+        problem %= {"count": len(missing), "name": missing[0]}
+        remedy = _("Put them back from an older backup, or give them up when you save a backup.")
+        yield HealthCheck("files", well=False, words=problem, now=remedy, page="back_up")
 
 
 def _trouble_sign() -> HealthCheck | None:

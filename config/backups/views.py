@@ -113,9 +113,8 @@ def backup_key(request: MemberRequest) -> HttpResponse:
         return _offer_key(request)
 
     form = ReplaceKeyForm(request) if mark else PasswordForm(request)
-    return answer_form(
-        request, offer, form, template="backups/new_key.html", facts={"mark": mark}, then=lambda sheet: sheet
-    )
+    facts = {"mark": mark, "is_spoilt": keys.is_key_spoilt()}
+    return answer_form(request, offer, form, template="backups/new_key.html", facts=facts, then=lambda sheet: sheet)
 
 
 def _offer_key(request: MemberRequest) -> HttpResponse:
@@ -144,7 +143,7 @@ def keep_backup_key(request: MemberRequest) -> HttpResponse:
     def use(**_confirmed: object) -> None:
         if public != keys.key_in_use():
             log_everywhere(by, "backup.set_key", key=keys.mark_of(public), former=_mark_in_use())
-            if keys.key_in_use():
+            if backup.PUBLIC_KEY.exists():
                 key_replaced()
             backup.use_key(public)
         request.session.pop(OFFERED, None)

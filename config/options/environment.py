@@ -4,16 +4,14 @@ import errno
 import shutil
 import sqlite3
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 import environ
 from django.core.exceptions import ImproperlyConfigured
-from django.core.management.utils import get_random_secret_key
 
 from documents.disk import is_disk_full
-from documents.portable import write_whole
 from evaluation.base.core.installation.damage import DAMAGED, is_damage
 
 NO = ("", "no", "n", "false", "off", "0")
@@ -31,12 +29,6 @@ UNWRITABLE = (
     "The data folder {folder} cannot be written ({reason}). Allow this account to write there, or name another folder "
     "with DATA_DIR=folder.\n"
     "无法写入数据文件夹 {folder}。请为当前用户开放写入权限，或用 DATA_DIR=文件夹 另选一个。"
-)
-EMPTY_KEY = (
-    "{file} is empty, and the data was left as it is. Put that file back from a backup. Without one, delete it: a new "
-    "key is made, votes in progress must be held again, and earlier seals of the log appear broken.\n"
-    "密钥文件 {file} 是空的，数据未作改动。请从备份中取回该文件。没有备份的，删除它即可生成新密钥，"
-    "但进行中的投票须重新举行，操作日志原有的封存会显示为异常。"
 )
 
 
@@ -64,31 +56,6 @@ class Environment(environ.Env):  # type: ignore[misc]  # the library has no type
             return super().get_value(var, cast, *rest, **more)
         with reading(var, WHOLE_NUMBER if cast is int else NUMBER):
             return super().get_value(var, cast, *rest, **more)
-
-
-def secret_key(env: environ.Env, folder: Path) -> str:
-    """The key of this installation: from the environment, or made once and kept beside the data."""
-    if given := env("SECRET_KEY", default=""):
-        return str(given)
-    file = folder / "secret.key"
-    if file.exists():
-        if (key := file.read_text()).strip():
-            return key
-        if "DATABASE_URL" in env or _may_hold_data(folder / "db.sqlite3"):
-            raise SystemExit(EMPTY_KEY.format(file=file))
-    write_whole(file, get_random_secret_key().encode())
-    return file.read_text()
-
-
-def _may_hold_data(file: Path) -> bool:
-    """A first start that failed may have left a database without an office."""
-    if not file.exists():
-        return False
-    try:
-        with closing(sqlite3.connect(file)) as database:
-            return bool(database.execute("SELECT 1 FROM roster_congress LIMIT 1").fetchall())
-    except sqlite3.Error as error:
-        return "no such table" not in str(error)
 
 
 @contextmanager

@@ -7,8 +7,11 @@ from urllib.parse import unquote, urlsplit
 
 import environ
 from django.core.exceptions import ImproperlyConfigured
+from django.core.files import File
 from django.core.files.storage import FileSystemStorage
 
+from config.backups import checksums
+from config.backups.shared_files import sha256_of
 from documents.portable import sync_folder
 from documents.rollback import NotesNewFiles
 
@@ -17,14 +20,31 @@ BUCKET_IN_HOST = (".aliyuncs.com", ".myqcloud.com")
 
 
 class DurableFiles(NotesNewFiles, FileSystemStorage):
-    """A file is on the disk before the database refers to it: a power cut leaves no row with an empty file."""
+    """A file is on the disk before the database refers to it: a power cut leaves no row with an empty file.
+
+    On a laptop it is also checked whenever it is opened, and put back from the automatic copies if it has changed.
+    """
+
+    def open(self, name: str, mode: str = "rb") -> File[Any]:
+        checksums.check_and_repair(name, Path(self.path(name)))
+        return super().open(name, mode)
+
+    def delete(self, name: str) -> None:
+        checksums.forget(name)
+        super().delete(name)
+
+    def _save(self, name: str, content: File[Any]) -> str:
+        checksums.forget(name)  # of a lost file whose name is free again
+        return str(super()._save(name, content))  # type: ignore[misc]  # documented for storages, but not in the stubs
 
     def save(self, name: str | None, content: Any, max_length: int | None = None) -> str:
         name = super().save(name, content, max_length)
-        with self.open(name, "rb+") as file:
+        with super().open(name, "rb+") as file:
             os.fsync(file.fileno())
         for folder in Path(name).parents:  # any of them may be new
             sync_folder(Path(self.location) / folder)
+        if checksums.are_kept():
+            checksums.remember(name, sha256_of(Path(self.path(name))))
         return name
 
 

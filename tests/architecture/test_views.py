@@ -11,7 +11,9 @@ ROOT = Path(__file__).resolve().parents[2]
 BULK = "one refused row does not stop the others"
 BOOTH = "the booth has its own pages, and answers scripts in JSON"
 BY_HAND = {
-    "config/backups/damage_page.py": dict.fromkeys(("_restore", "_prepare"), "`answer_form` needs the database"),
+    "config/backups/damage_page.py": dict.fromkeys(
+        ("_restore", "_prepare", "_recover_secret_key"), "`answer_form` needs the database"
+    ),
     "evaluation/outcomes/appraisal/views/confirming.py": {
         "confirm_appraisal": "shows what is in the way; nothing is done"
     },

@@ -32,3 +32,8 @@ def test_a_byte_order_mark_is_no_part_of_the_text(name: str, encoding: str) -> N
 )
 def test_other_bytes_are_no_text(data: bytes) -> None:
     assert decode(data) is None
+
+
+@pytest.mark.parametrize("text", ["述職報告：一年來的工作。", "姓名,單位\n柳承安,青禾鎮人大"])
+def test_big5_is_refused_and_the_same_text_in_gb18030_is_read(text):
+    assert (decode(text.encode("big5")), decode(text.encode("gb18030"))) == (None, text)

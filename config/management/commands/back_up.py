@@ -106,7 +106,7 @@ class Command(BaseCommand):
 
     def _make_key(self) -> None:
         self._warn_of_replacing()
-        if key_in_use() and backup.records_runs():
+        if backup.PUBLIC_KEY.exists() and backup.records_runs():
             key_replaced()
         key = backup.make_key()
         self.stdout.write(NEW_KEY.format(key=key, mark=mark_of(key_in_use())))

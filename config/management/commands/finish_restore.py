@@ -4,12 +4,16 @@ import shutil
 from typing import Any
 
 from django.core.management import call_command
+from django.db import connection
+from django.db.migrations.loader import MigrationLoader
 
 from config.backups import file as backup
-from config.backups.damage import set_aside
+from config.backups.damage import repair_if_damaged, set_aside
+from config.backups.erasures import erase_again
 from config.backups.restoring import waiting_folder
 from config.backups.routine import forget_requests
 from config.management.repairing import RepairingCommand
+from config.upgrading import refuse_unknown_data
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.installation import damage, schema
 from evaluation.base.roster.models import Congress
@@ -21,15 +25,16 @@ RESTORED = "The backup is restored. / 备份已恢复。"
 
 
 class Command(RepairingCommand):
-    help = "Puts a backup that was chosen on a page in place. Only while the site is stopped."
+    help = "Repairs damaged data, or puts a backup that was chosen on a page in place. Only while the site is stopped."
 
     def handle(self, *_args: Any, **_options: Any) -> None:
         folder = waiting_folder()
-        if not (folder / backup.SQLITE).exists():  # nothing waits, or only its empty folders are left
+        if not (folder / backup.SQLITE).exists():  # a page has asked for a restart, or only empty folders are left
+            self._repair()
             shutil.rmtree(folder, ignore_errors=True)
             return
         is_new_start = not (folder / backup.SQLITE).stat().st_size
-        if damage.is_marked():
+        if damage.is_database_marked():
             set_aside(with_copies=is_new_start)
         elif backup.occupied():
             shutil.rmtree(folder)
@@ -37,13 +42,26 @@ class Command(RepairingCommand):
             return
         made_at = backup.restore(folder)
         shutil.rmtree(folder)
-        if schema.lacks_migrations("default"):
-            call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
+        self._migrate()
         damage.clear_mark()
         if is_new_start:
             return
+        erase_again()
         forget_requests()
         backed_up(made_at)
         for congress in Congress.objects.filter(parent=None):
             log_event(system_membership(congress), "backup.restore", congress)
         self.stdout.write(RESTORED)
+
+    def _repair(self) -> None:
+        """A fault that no rebuild has cured keeps its mark, or the site would restart again and again."""
+        detail = repair_if_damaged()
+        if detail or damage.is_database_marked():
+            damage.mark_beyond_repair(detail)
+        elif not damage.is_marked():
+            refuse_unknown_data(MigrationLoader(connection))
+            self._migrate()  # a start without the secret key has left that undone
+
+    def _migrate(self) -> None:
+        if schema.lacks_migrations("default"):
+            call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)

@@ -15,7 +15,7 @@ from django.db import connections, transaction
 from django.db.migrations.loader import MigrationLoader
 
 from config.backups import transfer
-from config.backups.damage import ASIDE
+from config.backups.checksums import ASIDE
 from config.backups.notes import COPIES
 from config.backups.routine import EARLIER_UPGRADE_COPIES
 from config.places import program

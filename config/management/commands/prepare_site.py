@@ -2,7 +2,7 @@
 
 import json
 from argparse import SUPPRESS, ArgumentParser
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
@@ -17,7 +17,9 @@ from django.utils.translation import gettext_noop
 
 from config.background.settings import EMBEDDED
 from config.backups import copies, shelf
-from config.backups.damage import find_damage
+from config.backups.damage import repair_if_damaged
+from config.backups.erasures import remember_erased
+from config.backups.repairing import repair_from_copies
 from config.backups.transfer import tables
 from config.backups.working import remove_remains
 from config.management.repairing import RepairingCommand
@@ -63,15 +65,16 @@ class Command(RepairingCommand):
             if not options["answer"]:
                 held.enter_context(only_program(settings.DATA_DIR, otherwise=RUNS))
             remove_remains()
-            if not (detail := find_damage()):
+            if not (detail := repair_if_damaged()):
                 damage.clear_mark()
-                is_demo = self._prepare(demo=options["demo"], only="first" if options["answer"] else "")
             elif not options["answer"]:
                 raise CommandError(damage.DAMAGED.format(detail=detail))
+            if not (is_stopped := detail or settings.SECRET_KEY_IS_LOST):
+                is_demo = self._prepare(demo=options["demo"], only="first" if options["answer"] else "")
         if options["answer"]:
             with translation.override(terminal_language()):
                 address = options["address"]
-                answer = _prepare_for_damage(address, detail) if detail else _prepared(address, is_demo=is_demo)
+                answer = _prepare_for_damage(address, detail) if is_stopped else _prepared(address, is_demo=is_demo)
             options["answer"].write_text(json.dumps(asdict(answer)), encoding="ascii")
 
     def _prepare(self, *, demo: bool, only: str = "") -> bool:
@@ -79,8 +82,13 @@ class Command(RepairingCommand):
         refuse_data_of_a_trial_version()
         with copies.alone():
             copies.delete_unused_files()  # of a copy that was killed
-            shelf.claim_unmarked_names()
+            with suppress(OSError):  # on a full disk the site starts all the same, and tries again before each copy
+                shelf.claim_unmarked_names()
+                if settings.KEEPS_COPIES:
+                    repair_from_copies()
         call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
+        if settings.KEEPS_COPIES:
+            remember_erased()  # also those of earlier releases
         call_command("collectstatic", verbosity=0, interactive=False, clear=True)
         if is_demo := demo and _may_take_demo_data():
             call_command("demo", without_accounts=True, only=only)  # creates what is missing
@@ -92,8 +100,9 @@ class Command(RepairingCommand):
 
 
 def _prepare_for_damage(address: str, detail: str) -> Prepared:
-    """The site starts with the one page that offers a restore."""
-    damage.mark(detail)
+    """The site starts with the one page that offers a restore. Without a `detail`, only the secret key is lost."""
+    if detail:
+        damage.mark_beyond_repair(detail)
     demonstration.mark_as_finished()
     call_command("collectstatic", verbosity=0, interactive=False, clear=True)
     greeting = _both(gettext_noop("The data is damaged. Open %(page)s on this computer to restore it."), page=address)

@@ -20,6 +20,7 @@ from config import format_one
 from config.backups import copies
 from config.backups import file as backup
 from config.backups.damage import find_damage, set_aside
+from config.backups.erasures import erase_again
 from config.backups.keys import read_key
 from config.backups.routine import forget_requests
 from config.backups.working import remove_remains, working_folder
@@ -76,6 +77,7 @@ class Command(RepairingCommand):
                 raise CommandError(NOT_UPGRADED.format(folder=settings.DATA_DIR, votes="\n".join(votes)))
             if schema.lacks_migrations("default"):  # a backup of an older version
                 call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
+            erase_again()
             forget_requests()
             backed_up(made_at)
         self.stdout.write(RESTORED)

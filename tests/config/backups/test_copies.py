@@ -18,6 +18,7 @@ import time_machine
 from django.core.files.base import ContentFile
 from django.core.files.storage import default_storage
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.core.management import call_command
 from django.db import connection
 from django.test import Client
 from django.urls import reverse
@@ -25,7 +26,7 @@ from django.utils import timezone
 
 from config.backups import copies, disks, keys, retention, routine, second_place, shelf, working
 from config.backups import file as backup
-from config.backups.damage import ASIDE
+from config.backups.checksums import ASIDE
 from config.backups.restoring import waiting_folder
 from evaluation.administration.log.models import LogSeal
 from evaluation.base.core.audit import log_event
@@ -546,6 +547,8 @@ def test_damage_offers_the_latest_good_copy_and_only_at_the_computer(work, setti
     bad.database.write_bytes(bad.database.read_bytes()[:-1] + b"x")
     damage.mark("a page is zeroed")
     here = Client(HTTP_HOST="127.0.0.1", HTTP_ACCEPT_LANGUAGE="en")
+    assert "正在检查数据" in here.get("/deputies/").text
+    call_command("finish_restore")  # which finds nothing to rebuild
     page = here.get("/deputies/")
     assert (page.status_code, f"月{timezone.localdate(good.made_at).day}日 08:01的自动备份" in page.text) == (503, True)
     for other in (

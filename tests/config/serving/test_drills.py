@@ -99,8 +99,9 @@ class Office:
     def damage(self, how):
         file = self.data / "db.sqlite3"
         self.ask("PRAGMA wal_checkpoint(TRUNCATE)")
-        [(page,)] = self.ask("SELECT rootpage FROM sqlite_master WHERE name = 'rectification_item'")
-        if how == "page":
+        pages = dict(self.ask("SELECT type, rootpage FROM sqlite_master WHERE tbl_name = 'rectification_item'"))
+        page = pages["index" if how == "index" else "table"]
+        if how in {"page", "index"}:
             with file.open("r+b") as content:
                 content.seek((page - 1) * 4096)
                 content.write(bytes(4096))
@@ -137,6 +138,13 @@ def status_of(site):
         return clerk.Visitor("").session.get(f"http://127.0.0.1:{site.port}/", timeout=60).status_code
     except requests.ConnectionError:
         return None
+
+
+def words_of(site):
+    try:
+        return clerk.Visitor("").session.get(f"http://127.0.0.1:{site.port}/", timeout=60).text
+    except requests.ConnectionError:
+        return ""
 
 
 def restore_and_sign_in(office, site, **form):
@@ -178,7 +186,46 @@ def test_damage_that_is_met_while_running_leads_to_the_same_page_and_a_file_rest
     with office.served() as site:
         office.damage("half")
         wait_until(lambda: status_of(site) == 503)
+        wait_until(lambda: "数据已损坏" in words_of(site))
         restore_and_sign_in(office, site, key=key, files={"file": file.read_bytes()}, **{"from": "file"})
+
+
+def test_a_damaged_index_is_rebuilt_at_the_start_and_while_running_and_the_keys_of_votes_stay(office):
+    with closing(sqlite3.connect(office.data / "db.sqlite3")) as database, database:
+        database.execute("UPDATE roster_deputy SET phone = 'in no copy'")
+    before = office.rows()["roster_deputy"]
+    office.damage("index")
+    (office.data / "keys").mkdir(exist_ok=True)
+    (key := office.data / "keys" / "VOTE.json").write_text("the key of a sealed box")
+    with office.served() as site:
+        assert status_of(site) == 200
+        office.wait_for_the_days_work()
+        office.damage("index")
+        (office.data / "database-damaged").write_text("as a page or a job marks it")
+        wait_until(lambda: status_of(site) == 200)
+    assert (office.ask("PRAGMA integrity_check"), office.rows()["roster_deputy"]) == ([("ok",)], before)
+    assert (key.exists(), (office.data / "damaged").exists(), "Traceback" in site.said) == (True, False, False)
+
+
+@pytest.mark.parametrize("source", ["file", "nothing"])
+def test_a_secret_key_that_no_copy_has_comes_from_a_backup_or_is_replaced_by_choice(office, source):
+    saved = python(office.data, "manage.py", "back_up", "--new-key", str(office.data.parent))
+    [key], [file] = [word for word in saved.stdout.split() if "AGE-" in word], office.data.parent.glob("*.age")
+    secret = (office.data / "secret.key").read_text()
+    shutil.rmtree(office.data / "copies")
+    (office.data / "secret.key").unlink()
+    with closing(sqlite3.connect(office.data / "db.sqlite3")) as database, database:
+        database.execute("UPDATE roster_deputy SET phone = 'in no backup'")
+    with office.served() as site:
+        visitor = clerk.Visitor(f"http://127.0.0.1:{site.port}")
+        assert "系统的密钥文件丢失" in visitor.session.get(visitor.site, timeout=60).text
+        assert not (office.data / "secret.key").exists()
+        form = {"csrfmiddlewaretoken": visitor.session.cookies["csrftoken"], "from": source, "key": key}
+        visitor.session.post(f"{visitor.site}/damaged/", form, files={"file": file.read_bytes()}, timeout=60)
+        wait_until(lambda: status_of(site) == 200)
+        clerk.sign_in(visitor, office.username, PASSWORD)
+    assert ((office.data / "secret.key").read_text() == secret) == (source == "file")
+    assert office.ask("SELECT DISTINCT phone FROM roster_deputy") == [("in no backup",)]
 
 
 def test_an_office_without_any_backup_can_begin_again(office):

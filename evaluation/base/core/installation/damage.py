@@ -11,6 +11,7 @@ DAMAGED = (
     "The database is damaged ({detail}). Nothing was saved or changed. Start the site: it offers to restore a backup.\n"
     "数据库已损坏，未作任何改动。请启动系统，按页面提示恢复备份。"
 )
+BEYOND_REPAIR = "\nbeyond repair"  # ends the mark once a rebuild has been tried
 
 
 def _mark() -> Path:
@@ -18,7 +19,24 @@ def _mark() -> Path:
 
 
 def is_marked() -> bool:
+    """Return whether all work must stop, because the database is damaged or the secret key is lost."""
+    return is_database_marked() or (settings.KEEPS_COPIES and settings.SECRET_KEY_IS_LOST)
+
+
+def is_database_marked() -> bool:
     return settings.KEEPS_COPIES and _mark().exists()
+
+
+def may_be_repaired() -> bool:
+    """Return whether the damage was met while the site ran, so that no rebuild has been tried yet."""
+    with suppress(FileNotFoundError):
+        mark = _mark().read_text(encoding="utf-8", errors="replace")
+        return bool(mark) and not mark.endswith(BEYOND_REPAIR)  # it is empty on a full disk, where no rebuild fits
+    return False
+
+
+def mark_beyond_repair(detail: str) -> None:
+    mark(detail + BEYOND_REPAIR)
 
 
 def mark(detail: str) -> None:

@@ -27,6 +27,12 @@ def is_usable(folder: Path | None = None) -> bool:
     return True
 
 
+def removal_mark() -> Path:
+    """Return the file that tells a certificate that was removed on purpose from one that was lost."""
+    return Path(settings.DATA_DIR) / "hall.removed"
+
+
 def remove() -> None:
+    removal_mark().touch()
     for file in files():
         file.unlink(missing_ok=True)

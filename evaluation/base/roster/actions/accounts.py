@@ -153,13 +153,22 @@ def set_user_active(*, user: User, active: bool, by: Membership) -> Logged[User]
     return Logged(user, {"active": active})
 
 
+ERASED = "erased-"  # begins the username of an erased account
+
+
 @action(ERASE_USER)
 def erase_user(*, user: User, by: Membership) -> Logged[User]:
     """Anonymise a closed account. Its actions remain on record under its ID.
 
     A deputy's entry on the roster is part of the office's records and stays, too.
     """
-    user.username, user.name, user.phone, user.email = f"erased-{user.pk}", gettext("Erased account"), "", ""
+    erase_identity(user)
+    return Logged(user)
+
+
+def erase_identity(user: User) -> None:
+    """Erase what names an account's holder. A restore repeats this for accounts that were erased after its backup."""
+    user.username, user.name, user.phone, user.email = f"{ERASED}{user.pk}", gettext("Erased account"), "", ""
     user.set_unusable_password()
     user.former_passwords = []
     user.save()
@@ -168,7 +177,6 @@ def erase_user(*, user: User, by: Membership) -> Logged[User]:
     blank = {"name": user.name, "pinyin": "", "initials": "", "trade": "", "village": "", "sex": "", "birth_month": ""}
     NameCorrection.objects.filter(voter__memberships__user=user, deputy=None).delete()
     VoterRep.objects.filter(memberships__user=user, deputy=None).update(phone="", strokes="", is_active=False, **blank)
-    return Logged(user)
 
 
 REFUSED = 5  # number of previous passwords that cannot be reused

@@ -21,7 +21,7 @@ CODE_FILE = settings.DATA_DIR / "set-up.code"
 
 def set_up_path() -> str:
     """Where the first congress is set up. The code in it lets another computer in, too; it is made once."""
-    if not CODE_FILE.exists():
+    if not (CODE_FILE.exists() and CODE_FILE.read_bytes().isalnum()):
         CODE_FILE.touch(mode=0o600)
         CODE_FILE.write_text(public_code())
     return f"{reverse('set_up')}?code={CODE_FILE.read_text()}"

@@ -314,6 +314,14 @@ class InvalidAddress(Refusal):
     now = _("Enter this computer's address in the format http://192.168.1.5:8000.")
 
 
+class NoRoomForBallot(Refusal):
+    code = "voting.no_room_for_ballot"
+    status = 507
+    what = _("Your ballot was not counted. If your slip is unused, you can still use it.")
+    why = _("The disk of the computer that runs the vote is full.")
+    now = _("Tell the staff. Keep this page open, and submit the ballot again when they have made room.")
+
+
 class TooManyAttempts(Refusal):
     code = "voting.too_many_attempts"
     status = 429

@@ -23,6 +23,7 @@ from django.utils.formats import date_format
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
+from documents.disk import LEAST_FREE, is_short_of_room
 from evaluation.base.core.calendar import missing_year
 from evaluation.base.core.installation import damage
 from evaluation.base.core.installation.clock import RESUMED, SWEEP, is_date_in_doubt, read_clock, record_run
@@ -79,7 +80,6 @@ def last_run(what: str) -> float:
 # -- The checks, each with a message and a remedy.
 
 
-LEAST_FREE = 500 * 1024 * 1024  # bytes; with less, the papers of one meeting may not fit
 LONGEST_SILENCE = 180  # seconds; a sweep comes every few seconds
 OLDEST_BACKUP = 8 * 86400  # seconds: a weekly backup, and one day of grace
 LONGEST_WAIT = 900  # seconds; the year's papers of a county take some minutes
@@ -155,8 +155,8 @@ def slow_checks(*, may_back_up: bool = False) -> Iterator[HealthCheck]:
             else _("All machines that hold voting keys are responding."),
             _("Ask your IT department to check duty-keys there. Do not restart the other machines until it is back."),
         )
-    if jumped_from := read_clock().jumped_from:
-        day = date_format(timezone.localdate(jumped_from))
+    if (clock := read_clock()).is_in_doubt:
+        day = date_format(timezone.localdate(clock.believed))
         yield HealthCheck(
             "date",
             well=False,
@@ -320,7 +320,7 @@ def readyz(_request: HttpRequest) -> HttpResponse:
         _migrated()
     except Error:
         return _plain("the database does not answer, or is not migrated", 503)
-    if shutil.disk_usage(settings.DATA_DIR).free < LEAST_FREE:
+    if is_short_of_room():
         return _plain("the disk is full", 503)
     return _plain("ready")
 

@@ -27,9 +27,9 @@ from config.backups.notes import copies_folder
 from config.backups.shared_files import Entry, Listing, sha256_of
 from config.backups.transfer import referenced_files
 from config.backups.working import sync_file, working_folder
+from documents.disk import LEAST_FREE
 from documents.portable import locked, sync_folder
 from voting.states import UNDER_WAY
-from workflows.health import LEAST_FREE
 
 FORMAT = 1
 FACTS, FILES = "copy.json", "files.json"

@@ -134,12 +134,12 @@ def request_delivery() -> None:
     jobs.enqueue(kind=DELIVER, key=f"{DELIVER}:{token_hex()}", congress_id=None)
 
 
-@runner(DELIVER, style=Style.LONG, bulk=True)
+@runner(DELIVER, style=Style.LONG, bulk=True, on_any_date=True)
 def deliver(_work: Work) -> None:
     copy_and_deliver()
 
 
-@runner(COPY, style=Style.LONG, bulk=True)
+@runner(COPY, style=Style.LONG, bulk=True, on_any_date=True)
 def copy_if_due(_work: Work) -> None:
     _copy_if_possible()
 

@@ -27,8 +27,8 @@ from config.backups.errors import NothingToCarry, PlaceInsideData, PlaceMissing,
 from config.backups.keys import key_in_use, mark_of
 from config.backups.shelf import Saved
 from config.backups.working import part_of, put_in_place
-from documents.disk import is_disk_full
-from workflows.health import LEAST_FREE, last_backup_for_key_in_use
+from documents.disk import LEAST_FREE, is_disk_full
+from workflows.health import last_backup_for_key_in_use
 
 FOLDER = "duty-backups-"  # how the name of the program's folder begins
 LEAST_KEPT = 2  # backups that stay on a full stick

@@ -1,4 +1,4 @@
-"""A wrong clock does no lasting harm: far ahead it holds scheduled work, and set back it stops none."""
+"""A wrong clock does no lasting harm: far ahead or set back, it holds scheduled work until somebody confirms the date."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -52,6 +52,7 @@ def test_jobs_that_were_due_stay_due_and_planned_ones_keep_their_time(monkeypatc
     assert "sweep" in [sign.name for sign in health.health_checks() if not sign.well]
     monkeypatch.setattr(sweeper, "_functions", [health.record_sweep])
     sweeper.sweep(lambda _jobs: None)
+    clock.believe_date()
     assert {job.key for job in claim.due()} == {"due", "again"}
     assert "sweep" in [sign.name for sign in health.health_checks() if sign.well]
 
@@ -104,14 +105,16 @@ def test_one_click_confirms_the_day_that_was_shown(notice: Notice, people: Peopl
 
 @pytest.mark.django_db
 @pytest.mark.parametrize(("days", "due"), [(29, {"planned", "asked for"}), (31, {"asked for"})])
-def test_only_what_people_ask_for_runs_while_the_date_is_in_doubt(days: int, due: set[str], monkeypatch) -> None:
+def test_only_what_people_ask_for_runs_while_the_date_is_in_doubt(
+    days: int, due: set[str], monkeypatch, people
+) -> None:
     monkeypatch.setattr(sweeper, "_functions", [health.record_sweep])
     LastRun.objects.create(name="sweep", at=timezone.now())  # all that earlier releases recorded
     Job.objects.create(kind="x", key="planned", due_at=timezone.now() + DAY)
     with time_machine.travel(timezone.now() + days * DAY):
         sweeper.sweep(lambda _jobs: None)
         sweeper.sweep(lambda _jobs: None)
-        Job.objects.create(kind="x", key="asked for")
+        Job.objects.create(kind="x", key="asked for", congress=people.town)
         assert {job.key for job in claim.due()} == due
 
 
@@ -125,11 +128,12 @@ def test_a_clock_that_goes_back_is_shown_and_the_log_is_still_sealed(people: Peo
             log_event(people.insider, "account.export", people.insider.user)
     with time_machine.travel(today + DAY):
         sweep_and_work()
-        last = AuditEvent.objects.filter(congress=people.town).latest("pk")
-        assert people.town.log_seals.last().last_event == last.pk
         clerk = signed_in(people.insider)
         assert "往回调" in clerk.get("/").text
         assert "往回调" not in clerk.post(reverse("confirm_date"), {"day": timezone.localdate()}, follow=True).text
+        sweep_and_work()
+        last = AuditEvent.objects.filter(congress=people.town).latest("pk")
+        assert people.town.log_seals.last().last_event == last.pk
 
 
 @pytest.mark.slow
@@ -140,10 +144,39 @@ def test_the_daily_work_of_a_day_that_comes_twice_is_done_again(people: People) 
         with time_machine.travel(today + days * DAY):
             sweep_and_work()
     with time_machine.travel(today + DAY):
+        clock.believe_date()
         log_event(people.insider, "account.export", people.insider.user)
     with time_machine.travel(today + 2 * DAY):
         sweep_and_work()
     assert people.town.log_seals.last().last_event == AuditEvent.objects.filter(congress=people.town).latest("pk").pk
+
+
+@pytest.mark.slow
+@pytest.mark.django_db
+@pytest.mark.parametrize(
+    ("days", "confirmed"), [((-6200, 365), None), ((365, -6200, 730), None), ((-6200, 365), -6200), ((-40, 365), -40)]
+)
+def test_no_sequence_of_jumps_purges_anything_under_a_date_that_nobody_confirmed(
+    notice: Notice, days, confirmed
+) -> None:
+    today = timezone.now()
+    for jump in days:
+        with time_machine.travel(today + jump * DAY):
+            if jump == confirmed:
+                clock.believe_date()
+            sweep_and_work()
+            assert clock.is_date_in_doubt() == (jump != confirmed)
+    assert Notice.objects.filter(pk=notice.pk).exists()
+    assert clock.is_date_in_doubt() == (confirmed is not None), "the true date is believed by itself"
+
+
+@pytest.mark.django_db
+def test_a_clock_that_the_last_release_followed_backwards_is_in_doubt() -> None:
+    LastRun.objects.create(name="believed", at=timezone.now())
+    LastRun.objects.create(name="set_back", at=timezone.now() + 6200 * DAY)
+    assert clock.follow_clock().is_behind
+    clock.believe_date()
+    assert not clock.is_date_in_doubt()
 
 
 @pytest.mark.django_db

@@ -10,19 +10,21 @@ import time
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
+from django.db import DatabaseError
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import reverse
 from django.utils import translation
 from django.views.decorators.debug import sensitive_variables
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.disk import is_disk_full
 from documents.errors import Refusal
 from voting.actions.cast_ballot import complete_trackers, id_of, seal_here, store_envelope
 from voting.box.sealing import SignedEnvelope
 from voting.box.store import find_poll, find_slip
 from voting.codes import KEY, new_tracker
 from voting.count.marks import is_void_by_scores, mistakes_in
-from voting.errors import BadBallot, BoxReplaced, NoSuchVote, SpentSlip, TooManyAttempts, UnknownSlip
+from voting.errors import BadBallot, BoxReplaced, NoRoomForBallot, NoSuchVote, SpentSlip, TooManyAttempts, UnknownSlip
 from voting.key_errors import VoteAltered
 from voting.models import Poll
 from voting.presenters.booth import (
@@ -191,7 +193,10 @@ def _cast_by_form(request: HttpRequest, code: str, display: DisplayOptions) -> H
 
 
 def _store(request: HttpRequest, code: str, envelope: SignedEnvelope) -> list[str]:
-    """Store the envelope, subject to the rate limit. Raises TooManyAttempts, and the refusals of `store_envelope`."""
+    """Store the envelope, subject to the rate limit.
+
+    Raises TooManyAttempts, NoRoomForBallot, and the refusals of `store_envelope`.
+    """
     address = request.META.get("REMOTE_ADDR", "")
     if rate_limit.is_blocked(address):  # a whole hall may share this address, so unused slips are accepted
         slip = find_slip(envelope.slip, id_of(envelope))
@@ -204,6 +209,10 @@ def _store(request: HttpRequest, code: str, envelope: SignedEnvelope) -> list[st
     except Refusal:
         rate_limit.record_refusal(address)
         raise
+    except (DatabaseError, OSError) as error:
+        if not is_disk_full(error):
+            raise
+        raise NoRoomForBallot from error
 
 
 def _parse_envelope(request: HttpRequest) -> SignedEnvelope:

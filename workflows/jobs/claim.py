@@ -8,12 +8,13 @@ all other workers dead.
 from datetime import timedelta
 
 from django.conf import settings
-from django.db.models import F, QuerySet
+from django.db.models import F, Q, QuerySet
 from django.db.models.functions import Now
 from django.utils import timezone
 
-from evaluation.base.core.installation.clock import Clock, read_clock
+from evaluation.base.core.installation.clock import LONGEST_JUMP, Clock, read_clock
 from evaluation.base.core.models import Job
+from workflows.jobs.registry import kinds_on_any_date
 
 State = Job.State
 LONGEST_WAIT = timedelta(hours=1)
@@ -30,9 +31,16 @@ def backoff(attempts: int) -> timedelta:
 
 
 def not_held(clock: Clock) -> QuerySet[Job]:
-    """Return the jobs that may run. While the date is in doubt, jobs that were scheduled before the jump must wait."""
-    doubted_from = clock.doubted_from
-    return Job.objects.filter(due_at__gt=doubted_from) if doubted_from else Job.objects.all()
+    """Return the jobs that may run. While the date is in doubt, those are only what people ask for, and backups.
+
+    The installation's scheduled jobs belong to no congress, so they wait whichever dates the clock has shown.
+    """
+    if not clock.is_in_doubt:
+        return Job.objects.all()
+    asked_for = Job.objects.filter(Q(congress__isnull=False) | Q(kind__in=kinds_on_any_date()))
+    if clock.believed and clock.is_ahead:  # what was left from before the jump would take the wrong date for today
+        return asked_for.filter(due_at__gt=clock.believed + LONGEST_JUMP)
+    return asked_for
 
 
 def due() -> QuerySet[Job]:

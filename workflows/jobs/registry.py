@@ -30,17 +30,19 @@ class Runner:
     style: Style = Style.SHORT
     attempts: int = 5
     queue: str = URGENT
+    on_any_date: bool = False
 
 
 _runners: dict[str, Runner] = {}
 
 
 def runner(
-    kind: str, *, style: Style = Style.SHORT, attempts: int = 5, bulk: bool = False
+    kind: str, *, style: Style = Style.SHORT, attempts: int = 5, bulk: bool = False, on_any_date: bool = False
 ) -> Callable[[Callable[[Work], Ending | None]], Callable[[Work], Ending | None]]:
     """Register the function that runs jobs of this kind. Raises ValueError for a duplicate.
 
     `bulk`: use the bulk queue, so that slow or numerous jobs do not delay those a user is waiting for.
+    `on_any_date`: a job of no congress runs even while the date is in doubt, since a wrong date does it no harm.
     """
     queue = OUTGOING if style is Style.EXTERNAL else BULK if bulk else URGENT
 
@@ -49,7 +51,7 @@ def runner(
         if registered is not None and registered.function.__qualname__ != function.__qualname__:
             message = f"two runners for {kind}"
             raise ValueError(message)
-        _runners[kind] = Runner(kind, function, style, attempts, queue)
+        _runners[kind] = Runner(kind, function, style, attempts, queue, on_any_date)
         return function
 
     return register
@@ -63,3 +65,7 @@ def find(kind: str) -> Runner | None:
 def kinds(queue: str) -> list[str]:
     """Return the kinds of job that use this queue."""
     return sorted(registered.kind for registered in _runners.values() if registered.queue == queue)
+
+
+def kinds_on_any_date() -> list[str]:
+    return sorted(registered.kind for registered in _runners.values() if registered.on_any_date)

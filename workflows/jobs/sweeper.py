@@ -41,7 +41,7 @@ def on_sweep(function: Callable[[], object], *, on_any_date: bool = False) -> Ca
 def sweep(wake_workers: Callable[[Sequence[Job]], object]) -> None:
     """Release abandoned jobs, call the registered functions, queue what is due."""
     follow_clock_set_back()
-    is_in_doubt = follow_clock().doubted_from is not None
+    is_in_doubt = follow_clock().is_in_doubt
     release_abandoned()
     for function in _functions:
         if is_in_doubt and function not in _on_any_date:

@@ -25,8 +25,8 @@ def clock_facts(request: MemberRequest) -> dict[str, object]:
     """Return template context: the clock jump that this user may confirm, and the trusted time for expiring drafts."""
     clock = read_clock()
     return {
-        "jumped_clock": clock if clock.jumped_from and _confirmer(request) else None,
-        "believed_now": None if clock.doubted_from else clock.now,
+        "jumped_clock": clock if clock.is_in_doubt and _confirmer(request) else None,
+        "believed_now": None if clock.is_in_doubt else clock.now,
     }
 
 
@@ -37,7 +37,7 @@ def confirm_date(request: MemberRequest) -> HttpResponse:
     if (by := _confirmer(request)) is None:
         raise Http404
     today = timezone.localdate().isoformat()
-    if request.POST.get("day") == today and read_clock().jumped_from:
+    if request.POST.get("day") == today and read_clock().is_in_doubt:
         believe_date()
         log_event(by, "clock.confirm_date", by.congress, day=today)
         messages.success(request, _("The date is confirmed."))

@@ -12,6 +12,7 @@ from django.db import connection
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 
+from documents.disk import is_short_of_room
 from evaluation.cycle.meeting.models import Meeting
 from voting.queries.figures import versions_of_polls
 
@@ -37,7 +38,8 @@ def _versions_of(codes: Sequence[str]) -> dict[str, str]:
 
 def _with_polls(rows: Sequence[tuple[str, int, object, str]]) -> dict[str, str]:
     polls = versions_of_polls([poll for _code, _version, _page, poll in rows if poll])
-    return {code: f"{version}.{page}.{polls.get(poll, '')}" for code, version, page, poll in rows}
+    disk = ".full" if is_short_of_room() else ""  # on a full disk no ballot arrives that would change the version
+    return {code: f"{version}.{page}.{polls.get(poll, '')}{disk}" for code, version, page, poll in rows}
 
 
 class Versions:

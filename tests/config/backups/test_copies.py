@@ -148,15 +148,18 @@ def test_a_day_has_one_copy_if_data_changed_and_none_otherwise(people, computer,
 
 def test_the_last_seven_stay_by_their_order_and_share_their_files(data, work):
     default_storage.save("papers/plan.docx", ContentFile(b"plan"))
-    made = [work(days * DAY)[-1] for days in (20, 1, -25, 1, 1, 1, 1, 1, 1)]
+    made = [work(days * DAY)[-1] for days in (20, 1, -25)]
+    believe_date()
+    made += [work(DAY)[-1] for _ in range(6)]
     assert copies.kept_copies() == made[2:]
     assert [file.read_bytes() for file in data.glob("copies/files/*")] == [b"plan"]
 
 
-def test_no_copy_is_deleted_while_the_date_is_in_doubt(work):
+@pytest.mark.parametrize("days", [365, -3, -6200])
+def test_no_copy_is_deleted_while_the_date_is_in_doubt(work, days):
     for _ in range(retention.DAYS):
         work(DAY)
-    assert len(work(365 * DAY)) == retention.DAYS + 1
+    assert len(work(days * DAY)) == retention.DAYS + 1
     believe_date()
     assert len(work(DAY)) == retention.DAYS
 

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from django.contrib.staticfiles import finders
+from django.db import OperationalError
 from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
@@ -62,6 +63,18 @@ def test_a_ballot_is_counted_without_cookie_or_token(room: Hall) -> None:
     assert (answer.status_code, answer.json()["counted"], len(answer.json()["parts"])) == (200, True, 3)
     assert not answer.cookies
     assert Envelope.objects.count() == 1
+
+
+def test_a_full_disk_is_named_and_the_ballot_can_be_sent_again(room: Hall, monkeypatch: pytest.MonkeyPatch) -> None:
+    def full(**_ballot: object) -> None:
+        message = "database or disk is full"
+        raise OperationalError(message)
+
+    with monkeypatch.context() as filled:
+        filled.setattr("voting.views.booth.store_envelope", full)
+        answer = send(room, room.slips[0])
+    assert (answer.status_code, "is full" in " ".join(answer.json()["sentences"])) == (507, True)
+    assert send(room, room.slips[0]).json()["counted"]
 
 
 def test_letters_of_a_slip_can_be_typed_in_any_form(room: Hall) -> None:

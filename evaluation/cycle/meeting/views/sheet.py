@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
+from documents.disk import is_short_of_room
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.meeting import steps
@@ -95,6 +96,7 @@ def live(meeting: Meeting, sheet: Sheet, poll: Poll | None, version: str) -> dic
         "attendance": attendance_of(meeting),
         "cast": cast,
         "issued": issued,
+        "is_short_of_room": is_short_of_room(),
         "early_discrepancies": early_discrepancies_of(meeting),
         "version": version,
     }

@@ -1,4 +1,5 @@
 from importlib import import_module
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -53,3 +54,13 @@ def test_the_run_sheet_learns_of_a_ballot_that_was_cast_while_it_was_made(
     shown = {"step": sheet.now.step.key, "waits": sheet.now.waits}
     stale, fresh = (browser.get(path, shown).context["version"] for _ in range(2))
     assert stale != fresh
+
+
+def test_an_open_run_sheet_learns_that_the_disk_is_full(people: People, monkeypatch: pytest.MonkeyPatch) -> None:
+    hall = Hall.make(people, "county", 7).prepare().call().arrive()
+    browser, path = sign_in(people.insider), f"/meetings/{hall.meeting.code}/run/"
+    monkeypatch.setattr("shutil.disk_usage", lambda _path: SimpleNamespace(free=2**40))
+    page = browser.get(path)
+    monkeypatch.setattr("shutil.disk_usage", lambda _path: SimpleNamespace(free=0))
+    news = browser.get(f"{path}now/", {"version": page.context["version"]})
+    assert ("磁盘已满" in page.text, "磁盘已满" in news.text) == (False, True)

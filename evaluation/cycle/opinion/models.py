@@ -1,4 +1,5 @@
 from django.db import models
+from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.codes import CodeField
@@ -61,7 +62,8 @@ class Opinion(models.Model):
     code_digest = models.CharField(max_length=64, blank=True, db_index=True)
     resolved = models.BooleanField(null=True, blank=True)  # the voter's later answer to whether the matter was resolved
     resolved_note = models.CharField(max_length=300, blank=True)
-    made_on = models.DateField(auto_now_add=True)  # no time is stored, because a time could be matched with server logs
+    # no time is stored, because a time could be matched with server logs
+    made_on = models.DateField(default=timezone.localdate, editable=False)
 
     class Meta:
         ordering = ["pk"]

@@ -1,5 +1,6 @@
 from django.db import models
 from django.db.models import Q
+from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.cases.models import Case
@@ -63,7 +64,8 @@ class Concern(Case):
     number = models.PositiveIntegerField(_("Receipt number"))  # sequential per station; printed on the receipt
     channel = models.CharField(max_length=10, choices=Channel)
     state = models.CharField(max_length=10, choices=State, default=State.HEARD)
-    made_on = models.DateField(auto_now_add=True)  # the date of `made_at`, for yearly totals
+    # the date of `made_at`, for yearly totals
+    made_on = models.DateField(default=timezone.localdate, editable=False)
     clock_from = models.DateField()  # start of the current deadline
     takes_longer = models.BooleanField(default=False)
     was_late = models.BooleanField(default=False)  # acted on after its deadline

@@ -8,6 +8,7 @@ from django.test import override_settings
 
 from config.backups import copies, routine, second_place
 from config.backups import file as backup
+from config.backups.working import working_folder
 
 
 def check(recorded: dict, stick: Path) -> None:
@@ -16,13 +17,20 @@ def check(recorded: dict, stick: Path) -> None:
     assert [copy.made_at.isoformat() for copy in kept] == recorded["made_at"]
     assert all(copy.is_good() for copy in kept)
     assert all(entry.is_kept for copy in kept for entry in copy.files().values())
+    for copy in kept:
+        with working_folder() as unpacked:
+            copies.unpack(copy, unpacked)
+            assert _offices_in(unpacked / backup.SQLITE) == ["qinghe"]
+            assert all((unpacked / "files" / name).is_file() for name in copy.files())
 
     folder = stick / second_place.chosen_folder().name
     for name in recorded["on_stick"]:
         with backup.unpacked(folder / name, recorded["key"]) as unpacked:
             assert _offices_in(unpacked / backup.SQLITE) == ["qinghe"]
 
+    assert second_place.latest_of_another_computer(stick) is None
     assert second_place.choose(stick) == folder
+    assert not set(second_place.missing_in(folder)) & set(kept)
     with override_settings(KEEPS_COPIES=True):
         routine.copy_and_deliver()
     assert [copy for copy in copies.kept_copies() if copy.reason != copies.Reason.UPGRADE][:-1] == kept

@@ -1,4 +1,4 @@
-"""A wrong clock does no lasting harm: far ahead or set back, it holds scheduled work until somebody confirms the date."""
+"""A wrong clock does no lasting harm: far ahead or set back, it holds scheduled work until it is confirmed."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -128,11 +128,11 @@ def test_a_clock_that_goes_back_is_shown_and_the_log_is_still_sealed(people: Peo
             log_event(people.insider, "account.export", people.insider.user)
     with time_machine.travel(today + DAY):
         sweep_and_work()
+        last = AuditEvent.objects.filter(congress=people.town).latest("pk")
         clerk = signed_in(people.insider)
         assert "往回调" in clerk.get("/").text
         assert "往回调" not in clerk.post(reverse("confirm_date"), {"day": timezone.localdate()}, follow=True).text
         sweep_and_work()
-        last = AuditEvent.objects.filter(congress=people.town).latest("pk")
         assert people.town.log_seals.last().last_event == last.pk
 
 

@@ -62,5 +62,6 @@ def test_an_open_run_sheet_learns_that_the_disk_is_full(people: People, monkeypa
     monkeypatch.setattr("shutil.disk_usage", lambda _path: SimpleNamespace(free=2**40))
     page = browser.get(path)
     monkeypatch.setattr("shutil.disk_usage", lambda _path: SimpleNamespace(free=0))
-    news = browser.get(f"{path}now/", {"version": page.context["version"]})
+    now = page.context["sheet"].now
+    news = browser.get(f"{path}now/", {"version": page.context["version"], "step": now.step.key, "waits": now.waits})
     assert ("磁盘已满" in page.text, "磁盘已满" in news.text) == (False, True)

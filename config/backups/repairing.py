@@ -35,7 +35,7 @@ def missing_files() -> list[str]:
 
 def _repair_secret_key() -> None:
     """A running site still knows its key, so the next copy must not get a spoilt file."""
-    if not os.environ.get("SECRET_KEY") and secret_key.read_secret_key(settings.DATA_DIR) != settings.SECRET_KEY:
+    if not os.environ.get("SECRET_KEY") and secret_key.is_spoilt(settings.DATA_DIR, true_key=settings.SECRET_KEY):
         secret_key.put_back(settings.DATA_DIR, settings.SECRET_KEY)
 
 

@@ -33,11 +33,9 @@ def secret_key(env: environ.Env, folder: Path) -> str:
     """
     if given := env("SECRET_KEY", default=""):
         return str(given)
-    key, copied = read_secret_key(folder), _key_in_copies(folder)
-    if copied != key and copied.startswith(key):
+    if is_spoilt(folder, true_key=(copied := _key_in_copies(folder))):
         put_back(folder, copied)
-        return copied
-    if key:
+    if key := read_secret_key(folder):
         return key
     if not _may_hold_an_office(env, folder):
         return make_secret_key(folder)
@@ -54,6 +52,12 @@ def read_secret_key(folder: Path) -> str:
         if key.strip() and not _CONTROL_CHARACTER.search(key):
             return key
     return ""
+
+
+def is_spoilt(folder: Path, *, true_key: str) -> bool:
+    """Return whether the file holds no key, or only a part of the true one. Another key was put there on purpose."""
+    key = read_secret_key(folder)
+    return key != true_key and true_key.startswith(key)
 
 
 def make_secret_key(folder: Path) -> str:

@@ -162,7 +162,9 @@ class RestoreForm(KeyForm):
     file = BackupFileField(label=_("Backup file"), help_text=_("Its name ends in “.tar.gz.age”."))
     field_order = ["found", "file"]
 
-    def __init__(self, data: QueryDict | None = None, files: MultiValueDict[str, UploadedFile] | None = None) -> None:
+    def __init__(
+        self, data: QueryDict | None = None, files: MultiValueDict[str, UploadedFile[Any]] | None = None
+    ) -> None:
         super().__init__(data, files)
         choices = [(str(saved.path), _described(saved)) for saved in second_place.backups_at_hand()[:MOST_OFFERED]]
         if not choices:
@@ -176,7 +178,7 @@ class RestoreForm(KeyForm):
         key = super().clean().get("key")
         if self.errors:
             return {}
-        upload, found = self.cleaned_data["file"], self.cleaned_data.get("found")
+        upload, found = self.cleaned_data["file"], self.cleaned_data.get("found", "")
         if not (upload or found):
             raise forms.ValidationError({"file": self.fields["file"].error_messages["required"]})
         return {"source": Path(upload.temporary_file_path() if upload else found), "key": key}

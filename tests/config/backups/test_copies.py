@@ -159,7 +159,7 @@ def test_the_last_seven_stay_by_their_order_and_share_their_files(data, work):
 def test_no_copy_is_deleted_while_the_date_is_in_doubt(work, days):
     for _ in range(retention.DAYS):
         work(DAY)
-    assert len(work(days * DAY)) == retention.DAYS + 1
+    assert len(work(days * DAY + HOUR)) == retention.DAYS + 1
     believe_date()
     assert len(work(DAY)) == retention.DAYS
 

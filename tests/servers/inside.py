@@ -77,7 +77,7 @@ def broken_upgrade_is_undone() -> None:
     """The new version listens on its port, but never becomes ready."""
     good = Path("/opt/duty").readlink()
     with Path(SOURCE, "workflows/health.py").open("a") as health:
-        health.write("LEAST_FREE = 2**80\n")
+        health.write("is_short_of_room = lambda: True\n")
     with asked_meanwhile():
         output = run("duty", "upgrade", SOURCE, fails=True)
         run("duty", "back")

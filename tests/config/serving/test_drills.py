@@ -238,7 +238,7 @@ def test_an_office_without_any_backup_can_begin_again(office):
         visitor.session.post(f"{visitor.site}/damaged/", form, timeout=60)
         wait_until(lambda: status_of(site) == 200)
         clerk.set_up(visitor)
-        assert "青禾镇人民代表大会" in visitor.words
+        assert "本机磁盘之外还没有备份" in visitor.words
     assert len(list(office.data.glob("damaged/*/files/papers/plan.docx"))) == 1
 
 

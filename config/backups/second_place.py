@@ -26,7 +26,7 @@ from config.backups.copies import Copy
 from config.backups.errors import NothingToCarry, PlaceInsideData, PlaceMissing, PlaceUnwritable
 from config.backups.keys import key_in_use, mark_of
 from config.backups.shelf import Saved
-from config.backups.working import part_of, put_in_place
+from config.backups.working import PART, part_of, put_in_place
 from documents.disk import LEAST_FREE, is_disk_full
 from workflows.health import last_backup_for_key_in_use
 
@@ -189,6 +189,9 @@ def deliver_copies() -> None:
         return
     with suppress(OSError), _noting_trouble(folder):  # the pages say what went wrong
         shelf.claim_unmarked_names()
+        for saved in shelf.own_in(folder):
+            if saved.path.suffix == PART:  # the stick was pulled out while it was written
+                saved.path.unlink()
         numbered = list(enumerate(missing_in(folder), shelf.last_number(folder) + 1))
         for number, copy in reversed(numbered):  # the latest first: the stick may be pulled out at any moment
             if copy.is_good():

@@ -362,6 +362,13 @@ def test_a_second_place_that_refuses_loses_nothing_and_says_so(stick, work, cler
     assert "第二存放位置" not in clerk().get("/").text
 
 
+def test_what_was_half_written_when_the_stick_was_pulled_out_goes_with_the_next_delivery(stick, work):
+    work(DAY)
+    (part := stick / f"{shelf.next_in(stick).name}.part").touch()
+    work(DAY)
+    assert (part.exists(), numbers_in(stick)) == (False, [1, 2])
+
+
 def test_deleting_the_copies_on_the_computer_does_not_stop_delivery(stick, work, data):
     for _ in range(retention.DAYS + 2):
         work(DAY)

@@ -89,7 +89,7 @@ class Account:
     least_share: Fraction | None = None  # of the deputies each year, by the plan that was sent down
     own_records: OwnYear | None = None  # as `own`, also where it heard nobody this year
     sent_down: Plan | None = None  # the plan that the lower offices carry out
-    withholds_corrections: bool = False  # that would tell one or two private results beside what was `sent`
+    withholds_corrections: bool = True  # that would tell one or two private results beside what was `sent`
 
     @property
     def level_rows(self) -> list[Row]:

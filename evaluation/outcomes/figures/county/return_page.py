@@ -49,16 +49,17 @@ class ReturnPage:
 
     @cached_property
     def _choices(self) -> dict[str, Disclosure]:
-        return {names: _leaving(self.account, names) for names in (_LIST, _RESULTS, _NONE)}
+        return {names: _leaving(self._whole, names) for names in (_LIST, _RESULTS, _NONE)}
 
     @cached_property
-    def _withholding(self) -> Account:
-        return replace(self.account, withholds_corrections=True)
+    def _whole(self) -> Account:
+        """Return the account with its corrections. Only this page sends them, once the clerk has chosen so."""
+        return replace(self.account, withholds_corrections=False)
 
     @cached_property
     def _withheld_choices(self) -> dict[str, Disclosure]:
         """Those of the choices that would tell a private result beside an earlier paper, without what tells it."""
-        return {names: _leaving(self._withholding, names) for names, whole in self._choices.items() if whole.is_telling}
+        return {names: _leaving(self.account, names) for names, whole in self._choices.items() if whole.is_telling}
 
     @cached_property
     def _released(self) -> OfficeReturn | None:
@@ -162,7 +163,7 @@ class ReturnPage:
             notes.append(_("In part three, 参评人数 beyond a row's votes are those who cast none or an invalid one."))
         if len(totals := self.leaving.contents.unnamed) > 1 and not all(total.level for total in totals):
             notes.append(_("In part four, 不分层级 holds deputies of several levels, who are in no other row."))
-        account = self._withholding if self.withholds else self.account
+        account = self.account if self.withholds else self._whole
         return [*notes, *filter(None, [withheld_note(account, with_names=self.names == _RESULTS)])]
 
     @property

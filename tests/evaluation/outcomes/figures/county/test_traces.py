@@ -128,6 +128,18 @@ def test_a_correction_that_is_withheld_takes_its_total_along_and_can_be_sent_lat
     assert WARNING not in town.page().text
 
 
+def test_a_summary_or_a_report_leaves_a_correction_out_until_the_clerk_has_sent_it(town):
+    def totals():
+        """Return the totals as every paper other than the return takes them."""
+        account = account_of(town.people.town, town.plan.year)
+        return [dict(total.votes).get("优秀") for total in account.leaving().contents.unnamed]
+
+    corrects_one_after_a_download(town)
+    assert totals() == [None]
+    town.downloads(corrected=choice(town, "send"))
+    assert totals() == [85]
+
+
 def test_the_choice_to_send_one_correction_sends_no_other(town):
     corrects_one_after_a_download(town)
     sending = choice(town, "send")

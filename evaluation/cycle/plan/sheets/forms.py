@@ -77,7 +77,7 @@ class SheetRow(forms.Form):
         for name, field in self.fields.items() if self.name else ():
             field.widget.attrs["aria-label"] = f"{self.name} {sheet.labels.get(name, '')}"
         if item is not None and not self.is_bound and any(self._is_proposed_tick(name) for name in self.fields):
-            decides_on(self, self.name, *self.known.values(), self.below)
+            decides_on(self, self.name, *self.known.values(), self.below, self.text_beside)
 
     def _is_proposed_tick(self, name: str) -> bool:
         """Whether saving accepts this row although nobody touches it."""

@@ -33,7 +33,8 @@ class _YearColumn(Column):
         told = record.years.get(self.year)
         if told is None:
             return record.report_in(self.year)
-        links = [format_html(_LINK, *link) for link in self._links(record, told)]
+        further = format_html_join(" · ", _LINK, self._links(record, told))
+        links = [format_html("<small>{}</small>", further)] if further else []
         if not told.outcome:
             return SafeString("<br>".join(["—", *links]))
         notes = [format_html('<span class="state wait">{}</span>', note) for note in record.notes_in(self.year)]

@@ -24,7 +24,16 @@ from voting.box.sealing import SignedEnvelope
 from voting.box.store import find_poll, find_slip
 from voting.codes import KEY, new_tracker
 from voting.count.marks import is_void_by_scores, mistakes_in
-from voting.errors import BadBallot, BoxReplaced, NoRoomForBallot, NoSuchVote, SpentSlip, TooManyAttempts, UnknownSlip
+from voting.errors import (
+    BadBallot,
+    BoxReplaced,
+    NoRoomForBallot,
+    NoSuchVote,
+    SlipClosed,
+    SpentSlip,
+    TooManyAttempts,
+    UnknownSlip,
+)
 from voting.key_errors import VoteAltered
 from voting.models import Poll
 from voting.presenters.booth import (
@@ -200,6 +209,8 @@ def _store(request: HttpRequest, code: str, envelope: SignedEnvelope) -> list[st
     address = request.META.get("REMOTE_ADDR", "")
     if rate_limit.is_blocked(address):  # a whole hall may share this address, so unused slips are accepted
         slip = find_slip(envelope.slip, id_of(envelope))
+        if slip and slip.status is SlipStatus.UNUSED:
+            raise SlipClosed
         if slip is None or slip.status not in {SlipStatus.USABLE, SlipStatus.SPENT}:
             raise TooManyAttempts
         if slip.status is SlipStatus.SPENT and not slip.has_envelope:

@@ -47,6 +47,16 @@ def test_before_opening_the_slip_is_told_to_wait(hall: Callable[..., Hall]) -> N
 
 
 @pytest.mark.slow
+def test_a_late_voter_reads_that_voting_has_ended_however_many_came_late_before(room: Hall) -> None:
+    late = sealed(room, room.slips[0])
+    for slip in room.slips[1:]:
+        assert send(room, slip).status_code == 200
+    room.close()
+    answers = {post(room, late).json()["code"] for _ in range(rate_limit.MAX_REFUSALS + 2)}
+    assert answers == {"voting.slip_closed"}
+
+
+@pytest.mark.slow
 def test_every_kind_of_wrong_slip_is_limited_alike_and_a_right_one_never(hall: Callable[..., Hall], room: Hall) -> None:
     other = hall().print().hand_out(30).open()
     for slip in room.slips[:3]:

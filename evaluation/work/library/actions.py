@@ -31,6 +31,7 @@ from evaluation.work.library.transitions import ADD, READ, REMOVE, TAKE_BACK_REA
 if TYPE_CHECKING:
     from django.core.files.base import File
 
+LONGEST_TITLE = 150
 MOST_ARTICLES = 5_000  # the Civil Code has 1,260
 
 
@@ -52,7 +53,8 @@ def add_text(
     Templates are stored as files. Raises NothingToAdd, NoTitle, TextTooLong, TooManyArticles.
     """
     parsed = parse(clean_text(text, WHOLE_TEXT))
-    name = clean_text(title or parsed.title or (file.name or "" if file else ""), 150)
+    first_line = parsed.title if len(parsed.title) <= LONGEST_TITLE else ""
+    name = clean_text(title or first_line or (file.name or "" if file else ""), LONGEST_TITLE)
     if not (parsed.articles or file):
         raise NothingToAdd
     if not name:

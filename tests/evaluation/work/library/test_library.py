@@ -13,7 +13,7 @@ from evaluation.base.roster.models import Membership
 from evaluation.work.duty.queries import verified
 from evaluation.work.library import actions
 from evaluation.work.library.articles import parse
-from evaluation.work.library.errors import HasReaders
+from evaluation.work.library.errors import HasReaders, NoTitle
 from evaluation.work.library.models import Text
 from evaluation.work.library.queries import texts_visible_to
 from tests.people import People
@@ -68,6 +68,13 @@ def test_words_of_an_article_are_found(people: People, signed_in: SignedIn) -> N
     client, page = signed_in(people.deputy), reverse("library")
     assert "代表工作办法" in client.get(page, {"q": "接待"}).content.decode()
     assert "代表工作办法" not in client.get(page, {"q": "路灯"}).content.decode()
+
+
+def test_a_first_line_too_long_for_a_title_asks_for_the_title(people: People) -> None:
+    text = "长" * 200 + "\n第一条 内容。"
+    with pytest.raises(NoTitle):
+        add(people.insider, text=text)
+    assert add(people.insider, text=text, title="办法").title == "办法"
 
 
 def test_a_newer_version_replaces_the_former(people: People, signed_in: SignedIn) -> None:

@@ -113,6 +113,9 @@ def _has_error_message(request: HttpRequest) -> bool:
     waiting = messages.get_messages(request)
     if getattr(waiting, "used", True):
         return False
-    has_error = any(message.level == messages.ERROR for message in waiting)
+    has_error = False
+    for message in waiting:
+        message.message = str(message.message)  # Django translates a lazy text only in a message that was never read
+        has_error = has_error or message.level == messages.ERROR
     waiting.used = False  # type: ignore[union-attr]  # Django's way to look without taking them
     return has_error

@@ -77,7 +77,7 @@ CHARACTERS_A_LINE = """(field) => {
   const room = field.clientWidth - parseFloat(style.paddingLeft) - parseFloat(style.paddingRight);
   return Math.floor(room / parseFloat(style.fontSize));
 }"""
-WIDTH_BESIDE_A_SCROLL_BAR = 1280 - 15
+WIDTH_BESIDE_A_SCROLL_BAR = 1366 - 15
 
 
 @pytest.fixture

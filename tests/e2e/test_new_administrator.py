@@ -32,7 +32,8 @@ def test_from_the_first_sign_in_to_the_first_plan(desk: Opens) -> None:
     newcomer.opens("/").sees("已完成")
     newcomer.opens("/people/").presses("为全部代表开设账号").sees("已为代表和小组组长授予")
 
-    newcomer.opens("/people/").presses("以管理员身份继续").presses("开设账号")
+    newcomer.opens("/people/").presses("以管理员身份继续")
+    newcomer.page.get_by_role("link", name="开设账号", exact=True).click()
     newcomer.writes("用户名", "jipiao").writes("姓名", "纪漂").chooses("计票").presses("开设此账号")
     newcomer.sees("纪漂").sees("初始密码")
 

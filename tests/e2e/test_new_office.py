@@ -25,7 +25,7 @@ def test_the_menu_holds_long_names_and_every_area(people, desk, language, office
     people.insider.user.save()
     page = desk(people.insider, language=language).opens("/").page
     expect(page.locator(".side .office")).to_have_text(office)
-    assert page.locator(".areas > ul > li").count() == 8
+    assert page.locator(".areas > ul > li").count() == 9
     assert page.locator(".entries").evaluate("entries => entries.scrollWidth <= entries.clientWidth")
 
 

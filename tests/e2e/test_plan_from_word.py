@@ -39,6 +39,7 @@ def test_last_years_word_file_becomes_this_years_plan(people: People, desk: Open
     clerk.presses("发布方案").sees("方案已发布")
 
     plan = Plan.objects.get()
-    clerk.opens(f"/plans/{plan.code}/").sees("下载印发通知").sees("青禾镇人大主席团第5次会议")
+    assert clerk.opens(f"/plans/{plan.code}/").control("下载印发通知").is_visible()
+    clerk.sees("青禾镇人大主席团第5次会议")
     assert plan.state == PlanState.RUNNING
     assert plan.parameters["word_limit"]["value"] == 1500

@@ -48,7 +48,7 @@ def sits_down(visitor: Visitor, room: Hall, name: str) -> Visitor:
     officer = room.poll.officers.get(name=name)
     visitor.page.locator("#id_officer").select_option(value=str(officer.pk))
     visitor.page.locator("#id_pin").fill(PIN)
-    return visitor.presses("开始").sees(f"{name}正在这里录入")
+    return visitor.presses("开始", within=visitor.page.locator("main")).sees(f"{name}正在这里录入")
 
 
 def types(visitor: Visitor, keys: str) -> None:

@@ -107,6 +107,11 @@ class Desk:
             return self._in_turn() or self._correction()
         return self._correction() or self._in_turn()
 
+    @property
+    def later(self) -> list[Task]:
+        """Return the tasks other than the next one."""
+        return [task for task in self.tasks if not self.next or task.url != self.next.url]
+
     def _correction(self) -> Task | None:
         """Return the first correction to make. A sent report comes first, so that its correction gets sealed too."""
         todos = Todo.objects.filter(asked_for(self.who), corrections_of(self.plan)).order_by("kind", "pk")
@@ -214,7 +219,10 @@ class StageLinks:
 
 
 def stage_links(year: Year, desk: Desk) -> StageLinks:
-    """Return the pages and papers of the stages that can be opened now, without the pages that the menu has."""
+    """Return the pages and papers of the stages that can be opened now.
+
+    Pages that the menu or one of the desk's tasks leads to are left out.
+    """
     plan, figures = year.plan, _figures(year, desk)
 
     def links(pages: Iterable[DeskPage]) -> list[Link]:
@@ -223,7 +231,9 @@ def stage_links(year: Year, desk: Desk) -> StageLinks:
     in_menu = {stage.menu.page for stage in stages_of(plan)}
     pages = [page for page in _declared(year, "desk") if page.name not in in_menu]
     publication = [PUBLICATION] if rules_of(plan).published_later else []
-    return StageLinks(links((*pages, *publication)), links(_declared(year, "papers")))
+    of_tasks = {task.url for task in (desk.next, *desk.tasks) if task}
+    further = [(title, url) for title, url in links((*pages, *publication)) if url not in of_tasks]
+    return StageLinks(further, links(_declared(year, "papers")))
 
 
 def _declared(year: Year, attribute: str) -> list[DeskPage]:

@@ -1,7 +1,6 @@
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.pages.site_map import (
-    DEPUTIES,
     Chapter,
     MenuArea,
     OptionalArea,
@@ -41,6 +40,10 @@ add_menu_entry(
 )
 add_guide(Chapter.EVALUATION, "sum-up-the-towns", order=75, paths=_RETURNS)
 add_menu_entry(
-    DEPUTIES, "term_table", _("The whole term"), {Role.ORGANISER, Role.PRESIDIUM}, order=10, papers=("term_sheet",)
+    MenuArea(_("The whole term"), order=27, icon="flag"),
+    "term_table",
+    _("The whole term"),
+    {Role.ORGANISER, Role.PRESIDIUM},
+    papers=("term_sheet",),
 )
 add_guide(Chapter.ALL_YEAR, "see-the-whole-term", order=70, paths=["term-table", "figures"])

@@ -55,9 +55,9 @@ def shown(who):
 
 
 @pytest.mark.slow
-def test_a_new_office_has_four_entries_and_every_address(clerk):
+def test_a_new_office_has_five_entries_and_every_address(clerk):
     browser = sign_in(clerk)
-    assert areas_on(browser.get("/")) == ["我的事项", "述职评议", "代表", "汇总上报"]
+    assert areas_on(browser.get("/")) == ["我的事项", "述职评议", "代表", "届内履职一览表", "汇总上报"]
     assert shown(clerk) == set()
     assert {browser.get(reverse(name)).status_code for name in OPTIONAL} == {200}
 

@@ -178,7 +178,7 @@ def test_the_year_offers_each_page_once_and_the_clerk_not_her_own_telephone(on_p
     assert ("咨询电话" in page().text, "咨询电话" in sign_in(people.presidium).get("/").text) == (False, True)
     play.reports_done(on_paper)
     play.meeting_held(on_paper)
-    assert "封存本年档案" in dict(page().context["links"]().pages)
+    assert page().text.count(reverse("seal_bundle", args=[on_paper.code])) == 1
 
 
 def test_every_link_that_a_stage_declares_opens(on_paper: Plan, ours: Assessment, people: People) -> None:

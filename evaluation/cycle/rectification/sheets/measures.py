@@ -447,10 +447,10 @@ class MeasuresSheet(ClosingSheet):
         """Name the problems that stay undecided."""
         super().finish(by)
         put_off = [
-            row.item.raised.problem
+            row.item.raised.problem.rstrip("。")
             for row in self.rows
             if row.item and not row.item.is_general and "listed" in row.fields and not row["listed"].data
-            if not (row.is_filled and (row.cleaned_data.get("reason") or row.cleaned_data.get("no_problem")))
+            if not (row.is_filled and (row.is_declined or "measure" in row.changed_data))
             if not (row.item.is_left_over and row.is_filled)
         ]
         if put_off:

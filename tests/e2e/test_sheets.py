@@ -1,6 +1,10 @@
 """A sheet in the browser: keys, pasted rows, and what a reload keeps."""
 
+import io
+import unicodedata
+
 import pytest
+from pypdf import PdfReader
 
 from tests.e2e.pasting import paste
 from tests.sample_sheet import make_sheet, saved
@@ -47,6 +51,17 @@ def test_a_name_of_four_characters_is_whole_in_its_cell(clerk):
     cell = clerk.page.get_by_label("第5行 代表")
     cell.fill("欧阳书远")
     assert cell.evaluate("cell => cell.scrollWidth <= cell.clientWidth")
+
+
+def test_a_printed_sheet_has_every_typed_word_and_no_blank_row(clerk):
+    long_text = "".join(f"第{number}条希望多走访，" for number in range(1, 13))
+    clerk.page.get_by_label("第5行 代表").fill("欧阳书远（卫生院的医生）")
+    clerk.page.locator(".grid textarea").nth(4).fill(long_text)
+    pages = PdfReader(io.BytesIO(clerk.page.pdf(prefer_css_page_size=True))).pages
+    printed = "".join(unicodedata.normalize("NFKC", pages[0].extract_text()).split())
+    assert "卫生院的医生" in printed
+    assert "第12条希望多走访" in printed
+    assert clerk.page.locator(".grid > tbody:last-child").get_attribute("class") == "no-print"
 
 
 def test_a_sheet_is_filled_in_by_keys_alone_and_grows(plan, clerk):

@@ -108,6 +108,18 @@
   });
   addEventListener("resize", fitAll);
 
+  // A box has the height that the screen gave it, so the paper gets its text instead.
+  addEventListener("beforeprint", () => {
+    for (const box of table.querySelectorAll(TYPED)) {
+      box.after(Object.assign(document.createElement("div"), { className: "paper-only cell-text", textContent: box.value }));
+    }
+    for (const row of table.tBodies) row.classList.toggle("no-print", isBlank(row));
+    table.dataset.printed = "";
+  });
+  addEventListener("afterprint", () => {
+    for (const text of table.querySelectorAll(".cell-text")) text.remove();
+  });
+
   // the next control of the same column that is in view
   function neighbour(control, step) {
     const column = columnOf(control);

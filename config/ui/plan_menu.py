@@ -1,6 +1,7 @@
 """The plan's part of the menu: which plan is the current one, a line for each of its stages, and the other plans."""
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from itertools import compress
 from typing import Any
@@ -136,9 +137,10 @@ class PlanMenu:
         progress = StageProgress.of_several([self.stages[key] for key in keys])
         own_list = next((lists[key] for key in keys if key in lists), "")
         paths = self._own(keys, *filter(None, [own_list]))
-        return MenuItem(
-            str(line.label), self._address(line, own_list), paths, state=progress.state, note=_note(progress)
-        )
+        if progress.open_measures:
+            line = replace(line, page="progress_sheet")
+        note = _note(progress, self._plan)
+        return MenuItem(str(line.label), self._address(line, own_list), paths, state=progress.state, note=note)
 
     def _address(self, line: MenuLine, own_list: str) -> str:
         """Return the stage's page for the organiser. Others get the plan's page, their own list, or no address."""
@@ -163,10 +165,12 @@ def _name_of(plan: Plan) -> str:
     return name if plan.state in IN_FORCE else f"{name} · {plan.get_state_display()}"
 
 
-def _note(progress: StageProgress) -> str:
+def _note(progress: StageProgress, plan: Plan) -> str:
     """Return how much of the stage is left; or else how it ended, or its day."""
-    if progress.left:
-        return pgettext("menu", "%(count)s left") % {"count": progress.left}
+    if progress.left and plan.is_about_deputies:
+        return pgettext("menu, of people", "%(count)s left") % {"count": progress.left}
+    if count := progress.left or progress.open_measures:
+        return pgettext("menu", "%(count)s left") % {"count": count}
     return progress.note or (_short_day(progress.day) if progress.day else "")
 
 

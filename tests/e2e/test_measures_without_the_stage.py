@@ -23,7 +23,7 @@ def test_the_stage_is_added_and_a_measure_ticked_in_six_clicks(people, desk, pho
         row_of(clerk, problem).get_by_label("整改措施").fill("联系办理")
     declines(clerk, EXIT, "属省级规划事项")
     small.opens(reverse("measures_sheet", args=[plan.code]))
-    clerk.looks().presses("保存").presses("登记整改进展")
+    clerk.looks().presses("保存").presses("整改", within=clerk.page.locator("nav.menu"))
     small.opens(reverse("progress_sheet", args=[plan.code]))
     clerk.page.locator("tbody").filter(has_text=ROAD).get_by_label("已办结").check()
     clerk.looks().presses("保存").sees("进展已记录")

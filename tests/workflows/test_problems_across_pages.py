@@ -8,6 +8,7 @@ from django.urls import reverse
 from config.ui import finding
 from documents.statements.count import day_words
 from evaluation.cycle.archive.actions.seal_bundle import report_upward
+from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.rectification.actions.deciding import decide_problem
 from evaluation.cycle.rectification.actions.items import end_item, finish_item
 from evaluation.cycle.rectification.actions.lists import add_item
@@ -17,9 +18,10 @@ from evaluation.cycle.result.raised.actions import reword_raised
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.appraisal.presenters.term_change import TermChange
 from tests.evaluation.cycle.rectification.deciding import fill
-from tests.evaluation.cycle.rectification.five import EXIT, ROAD, raise_five
+from tests.evaluation.cycle.rectification.five import EXIT, ROAD, listed, planned, raise_five
 from tests.evaluation.cycle.rectification.test_sheets import sheet
 from tests.evaluation.cycle.result.raised.town import TANG, Town
+from tests.menus import lines_on
 from tests.people import sign_in
 from tests.workflows.test_open_measures import after_the_meeting, measure, report_of, year_of
 
@@ -123,6 +125,26 @@ def test_the_home_page_says_who_is_late_where_deadlines_differ(people):
     first, second = card.split(other.subject.name)
     assert ("已逾期3天" in first, "已逾期" in second) == (True, False)
     assert item.due_on.isoformat() in second
+
+
+def test_a_problem_that_is_taken_up_by_its_measure_alone_is_not_called_undecided(people):
+    about, clerk = after_the_meeting(year_of(people)), sign_in(people.insider)
+    named = "王建国家门口的路灯坏了。"  # it may name a person, so it comes without a tick
+    Opinion.objects.filter(pk=raise_five(about)[ROAD].pk).update(text=named)
+    fill(sheet(clerk, "measures", about.plan), named, measure="修好").press()
+    assert about.items.get(problem=named).measure == "修好"
+    assert "尚未决定" not in clerk.get("/").text
+
+
+def test_the_menu_leads_to_the_measures_until_all_are_entered_and_then_to_their_progress(people):
+    about, clerk = after_the_meeting(year_of(people)), sign_in(people.insider)
+    items = [listed(opinion, people.insider) for opinion in raise_five(about).values()]
+    line = lines_on(clerk.get("/"))["整改"]
+    assert (line.route, line.note) == ("measures_sheet", "剩1人")
+    for item in items:
+        planned(item, people.insider)
+    line = lines_on(clerk.get("/"))["整改"]
+    assert (line.route, line.note) == ("progress_sheet", "剩5项")
 
 
 def test_an_item_without_a_measure_is_taken_off_on_the_sheet_and_awaits_a_decision_again(people):

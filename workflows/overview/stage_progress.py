@@ -21,7 +21,8 @@ class StageProgress:
 
     - `state` is "next", "now", "late" or "done".
     - `day` is the day on which it was done, or else the next day on which something of it is due.
-    - `left` counts its open to-dos about single deputies or items.
+    - `left` counts the deputies or other subjects for whom something is still to do.
+    - `open_measures` counts the measures that are being carried out, once no problem waits for one.
     - `note` says how it ended, where “done” would mislead.
     """
 
@@ -29,6 +30,7 @@ class StageProgress:
     day: date | None
     left: int = 0
     note: str = ""
+    open_measures: int = 0
 
     @classmethod
     def of_several(cls, stages: Sequence[StageProgress]) -> StageProgress:
@@ -39,7 +41,8 @@ class StageProgress:
         states = {stage.state for stage in stages}
         state = "late" if "late" in states else "next" if states == {"next"} else "now"
         first_day = min((stage.day for stage in unfinished if stage.day), default=None)
-        return cls(state, first_day, sum(stage.left for stage in unfinished))
+        left, open_measures = sum(stage.left for stage in unfinished), sum(stage.open_measures for stage in unfinished)
+        return cls(state, first_day, left, open_measures=open_measures)
 
 
 def progress_of(plan: Plan, reader: Membership) -> dict[str, StageProgress]:
@@ -53,7 +56,7 @@ def progress_of(plan: Plan, reader: Membership) -> dict[str, StageProgress]:
         steps = steps.annotate(own_due=Subquery(own.order_by("due_on").values("due_on")[:1]))
     prefetch_related_objects([plan], Prefetch("steps", steps))
     taken: list[Any] = [step for step in plan.steps.all() if step.is_taken]
-    year = Year(plan, reader, {step.stage for step in taken if step.open_todos})
+    year = Year(plan, reader, {step.stage for step in taken if step.has_todos})
     first_steps = {step.stage: step for step in reversed(taken)}
     seen = _of_everybody if reader.role in OVERSEEING else _of_the_reader
     return {stage: seen(year, first_steps[stage]) for stage in year.listed}
@@ -62,16 +65,15 @@ def progress_of(plan: Plan, reader: Membership) -> dict[str, StageProgress]:
 def _of_everybody(year: Year, step: Any) -> StageProgress:
     """Return the progress of the stage that begins with this step."""
     state = year.state_of(step.stage)
-    if state == "done" and step.open_items:
-        return StageProgress("now", None, step.open_items)
+    if step.open_items and not step.lacks_measures:
+        return StageProgress("late" if state == "late" else "now", None, open_measures=step.open_items)
     if state == "done":
         return StageProgress(state, year.done_on(step.stage), note=year.note_on(step.stage))
-    left = (step.open_items or step.open_todos) if step.asks else 0
-    return StageProgress(state, step.first_due or step.due_on, left)
+    return StageProgress(state, step.first_due or step.due_on, step.subjects_left)
 
 
 def _of_the_reader(year: Year, step: Any) -> StageProgress:
     if step.own_due:
         return StageProgress("late" if step.own_due < year.today else "now", step.own_due)
-    whole = replace(_of_everybody(year, step), left=0, note="")
+    whole = replace(_of_everybody(year, step), left=0, note="", open_measures=0)
     return replace(whole, state="now", day=None) if whole.state in {"now", "late"} else whole

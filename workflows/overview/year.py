@@ -31,7 +31,7 @@ from evaluation.cycle.plan.todos import period_of, subject_is_late
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import ESCALATED
 from evaluation.cycle.rectification.states import DONE, ItemState
-from evaluation.cycle.rectification.todos import outlasting_the_stage
+from evaluation.cycle.rectification.todos import FOR_MEASURES, outlasting_the_stage
 from evaluation.cycle.result.raised_counts import number_counted
 from evaluation.cycle.result.todos import GIVE_RESULT, HAND_OVER
 from evaluation.cycle.result.work_deadline import rectification_ends
@@ -90,7 +90,9 @@ def _steps_asking(*stages_of_kinds: tuple[str, str]) -> QuerySet[PlanStep]:
     dated = PlanStep.objects.annotate(**{day: Subquery(days.values(day)[:1]) for day in ("starts_on", "due_on")})
     rectifying = [kind for kind, stage in stages_of_kinds if stage == Stage.RECTIFICATION]
     undated = Todo.objects.filter(period=period_of_plan(OuterRef("plan")), kind__in=rectifying, due_on=None)
-    counted = of_the_stage(Todo.objects.order_by()).values("period").annotate(count=Count("*"))
+    todos = of_the_stage(Todo.objects.order_by())
+    of_subjects = todos.filter(subject_type="plan.assessment").values("period")
+    subjects = of_subjects.annotate(count=Count("subject_id", distinct=True))
     tasks = tasks_of(OuterRef(OuterRef("plan"))).filter(flow_task__endswith=Concat(Value("."), OuterRef("name")))
     open_items = number_of(Item.objects.exclude(state__in=DONE), "assessment__plan", "plan")
     listed = Assessment.objects.filter(plan=OuterRef("plan"), participation=Participation.ACTIVE)
@@ -99,7 +101,9 @@ def _steps_asking(*stages_of_kinds: tuple[str, str]) -> QuerySet[PlanStep]:
         was_reached=Exists(tasks),
         done_on=done_on(),
         still_collects=Case(When(stage=Stage.OPINIONS, then=Exists(with_open_poster(listed))), default=False),
-        open_todos=Coalesce(Subquery(counted.values("count")), 0),
+        has_todos=Exists(todos),
+        subjects_left=Coalesce(Subquery(subjects.values("count")), 0),
+        lacks_measures=Exists(Todo.objects.filter(period=period_of_plan(OuterRef("plan")), kind__in=FOR_MEASURES)),
         first_due=Subquery(of_the_stage(owed()).order_by("due_on").values("due_on")[:1]),
         open_items=Case(When(stage=Stage.RECTIFICATION, then=open_items), default=0),
         has_carried=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"), state=ItemState.CARRIED_OVER)),

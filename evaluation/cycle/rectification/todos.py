@@ -102,6 +102,7 @@ RULE = Kind(
     ("rectification.accept_dispute", "rectification.uphold_item"),
 )
 KINDS = (LIST, PLAN, CARRY_OUT, SIGN_OFF, END, CLOSE, DECIDE, DECIDE_FOR_LEAVER, APPROVE, WORD, RULE)
+FOR_MEASURES = (LIST.name, PLAN.name, DECIDE.name, APPROVE.name)  # done on the sheet of problems and measures
 _AFTER_THE_MEASURES = (CARRY_OUT.name, END.name)
 
 

@@ -53,7 +53,7 @@ def test_a_stage_that_the_plan_lacks_has_no_line_and_no_list(people):
 def test_a_line_counts_what_is_left_and_then_gives_the_day(town_plan, ours, people):
     Todo.objects.update(due_on=timezone.localdate())
     clerk = sign_in(people.insider)
-    assert lines_on(clerk.get("/"))["述职报告"][:2] == ("now", "剩2项")
+    assert lines_on(clerk.get("/"))["述职报告"][:2] == ("now", "剩2人")
     Todo.objects.filter(subject_id=ours.pk).update(due_on=timezone.localdate() - timedelta(days=1))
     assert lines_on(clerk.get("/"))["述职报告"].state == "late"
     play.reports_done(town_plan)

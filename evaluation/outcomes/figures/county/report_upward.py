@@ -22,6 +22,7 @@ from evaluation.outcomes.figures.county.own_year import (
 )
 from evaluation.outcomes.figures.county.sent import keep_trace, traces_of
 from evaluation.outcomes.figures.county.stated import figures_stated
+from evaluation.outcomes.figures.county.traces import GRADES, Trace, is_telling
 from evaluation.outcomes.figures.returns.contents import Contents, NamedResult
 from evaluation.outcomes.figures.returns.queries import lower_offices
 
@@ -34,8 +35,13 @@ def grades_leaving(plan: Plan, named: Q) -> CountedGrades:
     grades: Counter[str] = Counter()
     for total in leaving.contents.unnamed:
         grades += Counter(dict(total.grades))
+    trace = leaving.trace
+    if leaving.is_telling:  # Only the return asks whether a correction may leave. The report holds no votes.
+        trace = Trace(named=trace["named"], sums=[total for total in trace["sums"] if total["of"] == GRADES])
+        if is_telling(trace, earlier):
+            grades, trace = Counter(), Trace(named=trace["named"], sums=[])
     withheld = sum(bool(result.grade) for result in results.private) - grades.total()
-    return CountedGrades(grades, withheld, partial(keep_trace, congress, plan.year, leaving.trace, earlier))
+    return CountedGrades(grades, withheld, partial(keep_trace, congress, plan.year, trace, earlier))
 
 
 def stated_year(plan: Plan) -> StatedYear:

@@ -8,7 +8,7 @@ from django.utils import timezone
 from openpyxl import load_workbook
 
 from evaluation.base.roster.models import Deputy, Mandate
-from evaluation.cycle.result.models import GradeCount
+from evaluation.cycle.result.models import GradeCount, Result
 from evaluation.outcomes.figures.county.account import account_of
 from evaluation.outcomes.figures.models import OfficeReturn, SentTrace, UnsentDownloads
 from evaluation.outcomes.figures.returns.contents import UnnamedTotal
@@ -199,6 +199,22 @@ def test_a_report_adds_nobody_to_the_grades_of_an_earlier_return(people, year):
     report = words_in(town.get(reverse("paper", args=[plan.code, "upward"])))
     assert ("“优秀”的3" in report, "“不称职”的" in report) == (True, False)
     assert "（另有1人的结果不予公开，未计入）" in report
+
+
+def test_a_report_leaves_a_corrected_grade_out_and_sends_no_corrected_votes(town):
+    def report():
+        return words_in(town.browser.get(reverse("paper", args=[town.plan.code, "upward"])))
+
+    town.plan = make_plan(town.people.town, year=town.plan.year, report_to="higher")
+    town.hears(20, 21, 22, 23)
+    assert "“优秀”的4" in report()
+    GradeCount.objects.filter(count=20).update(count=19)
+    assert "“优秀”的4" in report()
+    assert WARNING in town.page().text
+    Result.objects.filter(grades__count=19).update(grade="称职")
+    assert "“优秀”的" not in report()
+    town.downloads(corrected=choice(town, "send"))
+    assert "“优秀”的3" in report()
 
 
 def test_a_report_on_one_plan_is_not_subtracted_from_the_return_on_two(people, year):

@@ -153,6 +153,7 @@ def _candidate(mandate: Mandate, service: Service | None, years: Collection[int]
         last_year=last_year,
         reported=tuple(sorted(years)),
         leave=mandate.leave_reason if is_away else "",
+        level=mandate.level,
     )
 
 

@@ -10,7 +10,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.roster.coverage import Candidate, Proposal, Rule, deadline, propose, review
-from evaluation.base.roster.models import Mandate, Membership
+from evaluation.base.roster.models import DeputyGroup, Mandate, Membership
 from evaluation.base.roster.queries.composition import coverage_candidates
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.seats.levels import one_to_report
@@ -25,16 +25,23 @@ from evaluation.cycle.plan.states import Participation, PlanState, Stage
 def proposal(plan: Plan, group_id: int | None = None, mandates: Sequence[Mandate] = ()) -> Proposal | None:
     """The coverage proposal for the plan's year; None when the plan states no coverage or has no term.
 
-    `mandates`: those that are `eligible`, if the caller has read them.
+    `mandates`: those that are `eligible`, if the caller has read them. A group's proposal is its part of the whole.
     """
-    asked = _asked(plan, group_id)
+    asked = _asked(plan, None)
     if asked is None:
         return None
     candidates, rule = asked
-    if rules_of(plan).coverage.share_level:
-        in_share = {seat.pk for seat in mandates or eligible(plan, group_id) if getattr(seat, "in_share", False)}
-        candidates = [replace(each, in_share=each.key in in_share) for each in candidates]
-    return propose(candidates, year=plan.year, rule=rule)
+    if level := rules_of(plan).coverage.share_level:
+        seats = mandates if mandates and group_id is None else eligible(plan)
+        in_share = {seat.pk for seat in seats if getattr(seat, "in_share", False)}
+        candidates = [
+            replace(each, level=level) if each.key in in_share else replace(each, in_share=False) for each in candidates
+        ]
+    whole = propose(candidates, year=plan.year, rule=rule)
+    if group_id is None:
+        return whole
+    name = DeputyGroup.objects.get(pk=group_id).name
+    return Proposal(plan.year, tuple(group for group in whole.groups if group.group == name))
 
 
 def covered(plan: Plan, group_id: int | None = None) -> list[tuple[str, int, int]]:

@@ -1,5 +1,6 @@
 """Every deputy once a term and within three years; the three years win, a third a year is the target (town scheme)."""
 
+from collections import Counter
 from dataclasses import replace
 from fractions import Fraction
 
@@ -100,3 +101,24 @@ def test_nobody_is_asked_again_before_it_is_due() -> None:
     people = group(2018, 2019)
     assert propose(people, year=2020, rule=Rule(once_a_term=False)).chosen == ()
     assert propose(people, year=2021, rule=Rule(once_a_term=False)).chosen == (1,)
+
+
+def of_two_levels() -> list[Candidate]:
+    """Three groups, each with eight town deputies and then two of the district."""
+    places = [(name, level) for name in ("一组", "二组", "三组") for level in ["town"] * 8 + ["district"] * 2]
+    return [Candidate(key, name, 2017, level=level) for key, (name, level) in enumerate(places)]
+
+
+@pytest.mark.parametrize("share", [Fraction(1, 3), Fraction(0)])
+def test_each_level_has_its_share_in_every_year_and_the_groups_are_even(share: Fraction) -> None:
+    people = of_two_levels()
+    for year in (2017, 2018, 2019):
+        proposal = propose(people, year=year, rule=Rule(share=share))
+        assert Counter(people[key].level for key in proposal.chosen) == {"town": 8, "district": 2}
+        assert sorted(len(each.chosen) for each in proposal.groups) == [3, 3, 4]
+        people = [replace(c, reported=(year,)) if c.key in proposal.chosen else c for c in people]
+
+
+def test_a_minimum_share_holds_in_each_group() -> None:
+    proposal = propose(of_two_levels(), year=2017, rule=Rule(at_least=True))
+    assert [len(each.chosen) for each in proposal.groups] == [4, 4, 4]

@@ -1,5 +1,6 @@
 """A share for each year is proposed although the scheme names no number of years."""
 
+from collections import Counter
 from fractions import Fraction
 
 import pytest
@@ -62,3 +63,25 @@ def test_the_list_says_why_it_lacks_the_offices_own_deputies(people, levels):
     make_deputy(people.town, people.term, "区里的", level="district")
     page = sign_in(people.insider).get(reverse("choose_deputies", args=[plan.code])).text
     assert ("本级人大代表不在本方案的述职范围内" in page) == ("town" not in levels)
+
+
+@pytest.fixture
+def of_two_levels(people):
+    """A plan that asks a third of three groups, each with eight town and two district deputies."""
+    coverage = {"every_years": 3, "once_a_term": True, "share_a_year": "1/3"}
+    plan = make_plan(people.town, coverage=coverage, reporting_level=["district", "town"])
+    Term.objects.update(started_on=f"{plan.year}-01-01")
+    people.term.mandates.update(level="city")
+    for name in ("东片", "南片", "西片"):
+        group = people.town.groups.create(name=name)
+        for number, level in enumerate(["town"] * 8 + ["district"] * 2):
+            make_deputy(people.town, people.term, f"{name}代表{number}", level=level, group=group)
+    plan.term = Term.objects.get(pk=people.term.pk)
+    return plan
+
+
+def test_each_level_gets_its_third_and_a_leader_sees_the_same_list(of_two_levels):
+    proposed = proposed_mandates(of_two_levels)
+    assert Counter(mandate.level for mandate in proposed) == {"town": 8, "district": 2}
+    for group in {mandate.group_id for mandate in proposed}:
+        assert proposed_mandates(of_two_levels, group) == [seat for seat in proposed if seat.group_id == group]

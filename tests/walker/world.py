@@ -10,7 +10,7 @@ from django.db.models import Model
 from django.utils import timezone
 
 from evaluation.base.core.models import Call, GroupChat, Job, Notice, Recording
-from evaluation.base.core.recording import Owner
+from evaluation.base.core.recording import Owner, recording
 from evaluation.base.core.recording import recording as as_recorder
 from evaluation.base.roster.actions.mandates import add_deputy
 from evaluation.base.roster.actions.other_terms import record_other_term
@@ -36,7 +36,7 @@ from evaluation.cycle.plan.actions.single_meetings import create_meeting_plan, j
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.steps import write_steps
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.report.actions import add_original, extend_report, submit_report
+from evaluation.cycle.report.actions import add_original, extend_report, return_report, submit_report, waive_revision
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.result.actions import feed_back, make_results, raise_objection
 from evaluation.cycle.result.models import Publication, Result, Talk
@@ -479,6 +479,33 @@ class World(Cycle):
         later = factories.make_plan(self.people.town, year=next(self.cast.years))
         opened = open_report(assessment=factories.make_assessment(later, self.mandate), by=self.by)
         return extend_report(report=opened, due_on=self.today + timedelta(days=400), reason="住院", by=self.by)
+
+    def _make_returned_report(self) -> DutyReport:
+        later = factories.make_plan(self.people.town, year=next(self.cast.years))
+        opened = open_report(assessment=factories.make_assessment(later, self.mandate), by=self.by)
+        submit_report(report=opened, on_paper=True, by=recording(self.by, on=self.today))
+        return return_report(report=opened, remarks="请补充不足", by=self.by)
+
+    @cached_property
+    def returned_report(self) -> DutyReport:
+        return self._make_returned_report()
+
+    @cached_property
+    def waived_report(self) -> DutyReport:
+        return waive_revision(report=self._make_returned_report(), reason="住院", by=self.by)
+
+    def _make_corrected_result(self) -> Result:
+        later = factories.make_plan(self.people.town, year=next(self.cast.years))
+        told = factories.make_result(factories.make_assessment(later, self.mandate), ("优秀", 28), state="fed_back")
+        return update(told, notified_at=timezone.now() - timedelta(days=2), corrected_at=timezone.now())
+
+    @cached_property
+    def corrected_result(self) -> Result:
+        return self._make_corrected_result()
+
+    @cached_property
+    def corrected_result_that_was_given(self) -> Result:
+        return update(self._make_corrected_result(), correction_given_on=self.today)
 
     @cached_property
     def announced_station(self) -> Station:

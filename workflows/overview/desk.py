@@ -25,8 +25,10 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.processes import stages_of
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import SEALED, PlanState, Stage
+from evaluation.cycle.plan.steps import steps_of
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.todos import APPROVE
+from evaluation.cycle.report.todos import REVISE
 from evaluation.cycle.result.follow_up.queries import publishable
 from evaluation.cycle.result.todos import ACKNOWLEDGE, GIVE_RESULT
 from evaluation.outcomes.appraisal.commending.papers import choice_of
@@ -34,7 +36,7 @@ from workflows.definitions import flow_of, steps_in
 from workflows.flows.desk_pages import COUNT, PACK, PROGRESS, PUBLICATION, UPWARD
 from workflows.graph import nodes_in_order
 from workflows.kinds import PRIVATE
-from workflows.nodes import DECIDE, DeskPage
+from workflows.nodes import AFTER_SEALING, DECIDE, DeskPage
 from workflows.overview.inbox import asked_for, lines
 from workflows.overview.year import Year
 
@@ -76,7 +78,15 @@ class Desk:
         self._places = _places(flow_of(plan))
 
     def turn_of(self, kind: str) -> Turn:
-        return self._places[kind][0] if kind in self._places else ()
+        """Return the kind's sort key. A revision that the process no longer waits for comes after the sealing."""
+        turn = self._places[kind][0] if kind in self._places else ()
+        if kind == REVISE.name and not self._waits_for(kind):
+            return (AFTER_SEALING, *turn[1:])
+        return turn
+
+    def _waits_for(self, kind: str) -> bool:
+        """Return whether the process waits at a step that asks for this kind. See `steps_with_days`."""
+        return any(getattr(step, "waits", True) for step in steps_of(self.plan) if kind in step.asks)
 
     def page_of(self, kind: str) -> DeskPage | None:
         return self._places[kind][1] if kind in self._places else None

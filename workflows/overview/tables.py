@@ -37,15 +37,14 @@ def report(assessment: Any, year: Year) -> tuple[object, str]:
         return None, ""
     if {ReportState.DRAFTING: "drafting", ReportState.SUBMITTED: "review"}.get(duty_report.state) in year.plan.on_paper:
         return gettext("Stage done on paper"), "done"
-    if duty_report.state != "accepted" and getattr(getattr(assessment, "result", None), "tally_id", None):
-        # the meeting was held on paper: nobody waits for the report
-        return gettext("Not entered") if duty_report.state == ReportState.DRAFTING else ReportState(
-            duty_report.state
-        ).label, ""
-    late = duty_report.state in {ReportState.DRAFTING, ReportState.RETURNED} and assessment.is_late
-    return ReportState(
-        duty_report.state
-    ).label, "done" if duty_report.state == "accepted" else "late" if late else "now"
+    if duty_report.waiver_reason:
+        return gettext("Revision waived"), ""
+    label = ReportState(duty_report.state).label
+    if duty_report.state == ReportState.ACCEPTED:
+        return label, "done"
+    if assessment.report_is_open:
+        return label, "late" if (assessment.report_due_on or year.today) < year.today else "now"
+    return gettext("Not entered") if duty_report.state == ReportState.DRAFTING else label, ""
 
 
 def opinions(assessment: Any, _year: Year) -> tuple[object, str]:
@@ -117,6 +116,7 @@ class YearTable(Table):
         "delivery",
         "group__name",
         "report__state",
+        "report__waiver_reason",
         "result__state",
         "result__grade",
         "result__standing_json",

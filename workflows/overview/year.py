@@ -32,12 +32,14 @@ from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import ESCALATED
 from evaluation.cycle.rectification.states import DONE, ItemState
 from evaluation.cycle.rectification.todos import FOR_MEASURES, outlasting_the_stage
+from evaluation.cycle.report import todos as report_todos
 from evaluation.cycle.result.raised_counts import number_counted
 from evaluation.cycle.result.todos import GIVE_RESULT, HAND_OVER
 from evaluation.cycle.result.work_deadline import rectification_ends
 from workflows.definitions import flow_of, steps_in, unrecorded
 from workflows.graph import nodes_before
 from workflows.kinds import PRIVATE, kinds
+from workflows.overview.chat_texts import REPORTS
 from workflows.position import WAITING
 from workflows.processes import tasks_of
 
@@ -349,8 +351,11 @@ def _lines(seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment]:
     places = AgendaItem.objects.filter(assessment=OuterRef("pk"), meeting__practice_of=None)
     places = places.order_by("-meeting__starts_at", "-pk")
     assessments = Assessment.objects.filter(seen).select_related("mandate__deputy", "group", "report", "result__tally")
+    todos = Todo.objects.filter(subject_type="plan.assessment", subject_id=OuterRef("pk")).order_by()
     return assessments.annotate(
         is_late=late,
+        report_is_open=Exists(todos.filter(kind__in=[kind.name for kind in report_todos.KINDS])),
+        report_due_on=Subquery(todos.filter(kind__in=REPORTS).values("due_on")[:1]),
         is_escalated=escalated,
         meeting_state=Subquery(places.values("meeting__state")[:1]),
         opinions_kept=number_counted(),

@@ -35,6 +35,7 @@ from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.rectification.queries import OUTSTANDING, with_disputes
 from evaluation.cycle.rectification.states import DONE
 from evaluation.cycle.report import todos as report
+from evaluation.cycle.report.queries import owing_revision
 from evaluation.cycle.report.states import ReportState
 from evaluation.cycle.result import todos as result
 from evaluation.cycle.result.letters import unrated_with_letter
@@ -44,11 +45,12 @@ from evaluation.cycle.result.raised.gathering import spoken
 from evaluation.cycle.result.states import ResultState
 
 # without these the papers of the year would lack something
-FIRST = (rectification.WORD, report.DRAFT, report.REVISE, report.REVIEW, result.GIVE_RESULT, result.ANSWER)
+FIRST = (rectification.WORD, report.DRAFT, report.REVIEW, result.GIVE_RESULT, result.ANSWER)
 # prefixes of the to-dos that stay open after sealing. Sealing ends all others, once the clerk has confirmed it
-GOES_ON = ("rectification.", "outcome.talk", "outcome.decide")
-REPLIES = {result.ACKNOWLEDGE.name, result.ACKNOWLEDGE_REPLY.name, result.TELL_AGAIN.name}  # see `still_heard`
+GOES_ON = ("rectification.", "outcome.talk", "outcome.decide", result.TELL_AGAIN.name)
+REPLIES = {result.ACKNOWLEDGE.name, result.ACKNOWLEDGE_REPLY.name}  # see `still_heard`
 OF_PROBLEMS = {kind.name for kind in (rectification.DECIDE, rectification.APPROVE)}
+OF_REPORTS = {kind.name for kind in report.KINDS}
 NAMED = 6
 
 
@@ -121,6 +123,7 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
         goes_on = about in closed and kind_name.startswith("rectification.") and kind_name != rectification.WORD.name
         if about in reporting and not goes_on:
             names[kind_name][reporting[about]] = expires_on
+    returned = _take_returned_reports(names, reporting)
     pages = {
         _line(kind.title, names[kind.name]): _links(kind.page, {name: codes[name] for name in names[kind.name]})
         for kind in FIRST
@@ -155,7 +158,20 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
     too_late = _("%(waiting)s. Read them first: after sealing they can only be referred or set aside.")
     unread = [too_late % {"waiting": line} for line in still_waiting(plan.assessments.all())]
     continuing = [*still_heard(plan), *unread, *_opinions_to_carry(plan), *going_on(plan, reader), *planning, *others]
-    return Unfinished(first, running, continuing + _left_undecided(plan), pages)
+    return Unfinished(first, running, returned + continuing + _left_undecided(plan), pages)
+
+
+def _take_returned_reports(names: dict[str, dict[str, date | None]], reporting: dict[int, str]) -> list[str]:
+    """Remove the reports that were returned from `names`, as sealing does not wait for them. Return their line."""
+    kinds = OF_REPORTS & names.keys()
+    owing = {reporting[about] for about in owing_revision(reporting)} if kinds else set()
+    asked = {name for kind in kinds for name in names[kind] if name in owing}
+    for kind in kinds:
+        names[kind] = {name: day for name, day in names[kind].items() if name not in owing}
+        if not names[kind]:
+            del names[kind]
+    people = dict.fromkeys(name for name in reporting.values() if name in asked)
+    return [_line(_("Reports that were returned, and are not yet accepted"), people)] if people else []
 
 
 def _left_undecided(plan: Plan) -> list[str]:

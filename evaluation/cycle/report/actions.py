@@ -66,6 +66,7 @@ from evaluation.cycle.report.models import (
     ReportVersion,
 )
 from evaluation.cycle.report.outline import without_headings
+from evaluation.cycle.report.queries import REVISION_OWED
 from evaluation.cycle.report.questions import questions_in, without_questions
 from evaluation.cycle.report.quotes import find_quote
 from evaluation.cycle.report.states import ReportState
@@ -84,7 +85,9 @@ from evaluation.cycle.report.transitions import (
     TAKE_BACK,
     TAKE_BACK_EXTENSION,
     TAKE_BACK_REVIEW,
+    TAKE_BACK_WAIVER,
     TAKE_FILES,
+    WAIVE,
     WITHDRAW,
 )
 
@@ -145,6 +148,27 @@ def return_report(
     report.accepted, report.draft = None, version.text
     report.save(update_fields=["accepted", "draft"])
     return Logged(report, {"version": version.number})
+
+
+@action(WAIVE)
+def waive_revision(*, report: DutyReport, reason: str, by: Membership) -> Logged[DutyReport]:
+    """Stop asking for the revision of a returned report. It can still be submitted. Raises ReasonMissing."""
+    report.waiver_reason = given_reason(reason)
+    report.save(update_fields=["waiver_reason"])
+    return Logged(report, {"reason": report.waiver_reason})
+
+
+@action(TAKE_BACK_WAIVER)
+def take_back_waiver(*, report: DutyReport, by: Membership) -> Logged[DutyReport]:
+    """Ask for the revision again."""
+    report.waiver_reason = ""
+    report.save(update_fields=["waiver_reason"])
+    return Logged(report)
+
+
+def keep_revisions_open(plan: Plan) -> None:
+    """Let the reports whose revision is owed outlast the plan's sealing. The caller must hold the plan's lock."""
+    DutyReport.objects.filter(REVISION_OWED, assessment__plan=plan).update(outlasts_sealing=True)
 
 
 @action(TAKE_BACK)
@@ -414,6 +438,9 @@ def submit_report(
         raise refusal
     if version.number > 1:  # if it was withdrawn during review, move the pending comments to the new version
         PassageRemark.objects.filter(version__report=report, version__reviews=None).update(version=version)
+    if report.waiver_reason:
+        report.waiver_reason = ""
+        report.save(update_fields=["waiver_reason"])
     if not is_demanded(report.assessment.plan, Stage.REVIEW):
         report.state, report.accepted, report.draft = ReportState.ACCEPTED, version, ""
         report.save(update_fields=["state", "accepted", "draft"])

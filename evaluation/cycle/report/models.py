@@ -25,6 +25,10 @@ class DutyReport(models.Model):
     saved_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
     due_on = models.DateField(null=True, blank=True)  # the plan's date or an extension of it
     extension_reason = models.CharField(max_length=200, blank=True)
+    # why the office no longer asks for the revision of a returned report
+    waiver_reason = models.CharField(max_length=200, blank=True, default="", db_default="")
+    # set by the sealing if the revision was still owed: work on the report goes on
+    outlasts_sealing = models.BooleanField(default=False, db_default=False)
     accepted = models.OneToOneField("ReportVersion", models.PROTECT, null=True, blank=True, related_name="accepted_for")
 
     class Meta:
@@ -42,6 +46,8 @@ class DutyReport(models.Model):
             return str(_("Done on paper, not entered"))
         if self.state == ReportState.DRAFTING and self.saved_at is None:
             return str(_("Not submitted"))
+        if self.waiver_reason:
+            return str(_("Revision waived"))
         return self.get_state_display()
 
     @property

@@ -1,8 +1,9 @@
 """Queries about reports."""
 
+from collections.abc import Collection
 from datetime import date
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from documents.speaking import in_chinese
@@ -14,9 +15,14 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.relations import of, reader
 from evaluation.cycle.report.from_records import VerifiedRecord
 from evaluation.cycle.report.hooks import COUNTED_WORK
-from evaluation.cycle.report.models import DutyReport
+from evaluation.cycle.report.models import DutyReport, ReportReview
+from evaluation.cycle.report.states import ReportState
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.queries import verified
+
+_WAS_RETURNED = Q(Exists(ReportReview.objects.filter(version__report=OuterRef("pk"), accepted=False)))
+# A report that was once returned is owed until it is accepted or waived. No tally and no sealing ends that.
+REVISION_OWED = Q(waiver_reason="") & ~Q(state=ReportState.ACCEPTED) & (_WAS_RETURNED | Q(outlasts_sealing=True))
 
 
 def reports() -> QuerySet[DutyReport]:
@@ -24,6 +30,12 @@ def reports() -> QuerySet[DutyReport]:
     return DutyReport.objects.select_related(
         "assessment__plan__congress", "assessment__mandate__deputy", "assessment__group"
     )
+
+
+def owing_revision(assessments: Collection[int]) -> set[int]:
+    """Return the IDs of those of these assessments whose report was returned, and is neither accepted nor waived."""
+    owed = DutyReport.objects.filter(REVISION_OWED, assessment__in=assessments)
+    return set(owed.values_list("assessment", flat=True))
 
 
 def visible_to(by: Membership) -> QuerySet[DutyReport]:

@@ -4,7 +4,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.undoing.reversals import Reversal, register
-from evaluation.cycle.report.actions import remove_original, take_back_extension, take_back_review
+from evaluation.cycle.report.actions import remove_original, take_back_extension, take_back_review, take_back_waiver
 from evaluation.cycle.report.models import DutyReport
 
 
@@ -25,6 +25,7 @@ register(
         _("The file is deleted. The text and its review stay."),
         page=_page,
     ),
+    Reversal(take_back_waiver, _("Take back the waiver"), _("The revised report is owed again."), page=_page),
     Reversal(
         take_back_extension,
         _("Take back the extension"),

@@ -9,24 +9,29 @@ from evaluation.base.core.transitions import Condition, Transition
 from evaluation.base.core.undoing.way_back import NO_CHANGE, REDO, REPEAT, Correction, Undo
 from evaluation.base.roster.relations import staff
 from evaluation.base.roster.states import Role
-from evaluation.cycle.plan.errors import NotUnderWay
+from evaluation.cycle.plan.errors import NotTakingPart, NotUnderWay
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import plans
 from evaluation.cycle.plan.recording import for_deputy, for_reviewer, recorder
 from evaluation.cycle.plan.relations import of
-from evaluation.cycle.plan.states import PlanState, Stage
+from evaluation.cycle.plan.states import IN_FORCE, Participation, PlanState, Stage
 from evaluation.cycle.plan.steps import at_step, in_plan, in_turn
-from evaluation.cycle.plan.transitions import YEAR, by_reviewer, by_writer
+from evaluation.cycle.plan.transitions import by_reviewer, by_writer
 from evaluation.cycle.report.errors import HasOriginal, NoAddedOriginal, NotNow
-from evaluation.cycle.report.models import ReportReview, ReportVersion
-from evaluation.cycle.report.queries import reports, visible_to
+from evaluation.cycle.report.models import DutyReport, ReportReview, ReportVersion
+from evaluation.cycle.report.queries import REVISION_OWED, reports, visible_to
 from evaluation.cycle.report.states import ReportState
 
 DRAFTING, SUBMITTED, RETURNED, ACCEPTED = ReportState
 
-writing = partial(by_writer, rows=reports, not_now=NotNow)
-reviewing = partial(by_reviewer, rows=reports, not_now=NotNow)
-judging = partial(reviewing, needs=[*YEAR, *at_step(Stage.REVIEW)])
+OPEN = [
+    Condition(Q(assessment__plan__state=PlanState.RUNNING) | Q(outlasts_sealing=True), NotUnderWay),
+    Condition(Q(assessment__participation=Participation.ACTIVE), NotTakingPart),
+]
+
+writing = partial(by_writer, rows=reports, needs=OPEN, not_now=NotNow)
+reviewing = partial(by_reviewer, rows=reports, needs=OPEN, not_now=NotNow)
+judging = partial(reviewing, needs=[*OPEN, *at_step(Stage.REVIEW)])
 
 SAVE = writing(
     "report.save_draft", within={DRAFTING, RETURNED}, locks=[], back=REPEAT
@@ -37,7 +42,7 @@ SUBMIT = writing(
     within={DRAFTING, RETURNED},
     to=SUBMITTED,
     keeps={ACCEPTED},  # at once, where no review is demanded
-    needs=[*YEAR, in_turn(Stage.DRAFTING, "assessment__plan", "assessment__group")],
+    needs=[*OPEN, in_turn(Stage.DRAFTING, "assessment__plan", "assessment__group")],
     recorded=for_deputy(visible_to),
     back=Correction("report.withdraw_report"),
 )
@@ -48,7 +53,7 @@ WITHDRAW = writing(
     "report.withdraw_report",
     within={SUBMITTED, ACCEPTED},
     to=DRAFTING,
-    needs=[*YEAR, Condition(Q(state=SUBMITTED) | Q(_unreviewed, _not_on_an_agenda), NotNow)],
+    needs=[*OPEN, Condition(Q(state=SUBMITTED) | Q(_unreviewed, _not_on_an_agenda), NotNow)],
     recorded=for_deputy(visible_to),
     back=Correction("report.submit_report"),
 )
@@ -80,6 +85,19 @@ RETURN = judging(
 EXTEND = reviewing(
     "report.extend_report", within={DRAFTING, SUBMITTED, RETURNED}, back=Undo("report.take_back_extension")
 )
+WAIVE = reviewing(
+    "report.waive_revision",
+    who=of(recorder),
+    within={DRAFTING, RETURNED},
+    needs=[*OPEN, Condition(REVISION_OWED, NotNow)],
+    back=Undo("report.take_back_waiver"),
+)
+TAKE_BACK_WAIVER = reviewing(
+    "report.take_back_waiver",
+    who=of(recorder),
+    needs=[*OPEN, Condition(~Q(waiver_reason=""), NotNow)],
+    back=Correction("report.waive_revision"),
+)
 
 # the office takes back a submission that it recorded by mistake
 _latest = ReportVersion.objects.filter(report=OuterRef("pk"), submitted=True).order_by("-number")
@@ -87,7 +105,7 @@ TAKE_BACK = writing(
     "report.take_back_submission",
     who=of(recorder),
     within={SUBMITTED, ACCEPTED},
-    needs=[*YEAR, Condition(Q(IsNull(Subquery(_latest.values("recording")[:1]), rhs=False)), NotNow)],
+    needs=[*OPEN, Condition(Q(IsNull(Subquery(_latest.values("recording")[:1]), rhs=False)), NotNow)],
     back=Correction("report.submit_report"),
 )
 # the archive files it, so it is added in a sealed year too
@@ -111,22 +129,23 @@ _reviews = ReportReview.objects.filter(version__report=OuterRef("pk"))
 TAKE_BACK_REVIEW = judging(
     "report.take_back_review",
     within={ACCEPTED, RETURNED},
-    needs=[*YEAR, *at_step(Stage.REVIEW), Condition(Q(Exists(_reviews)), NotNow)],
+    needs=[*OPEN, *at_step(Stage.REVIEW), Condition(Q(Exists(_reviews), waiver_reason=""), NotNow)],
     back=REDO,
 )
 TAKE_BACK_EXTENSION = reviewing(
     "report.take_back_extension",
     within=EXTEND.within,
-    needs=[*YEAR, Condition(~Q(extension_reason=""), NotNow)],
+    needs=[*OPEN, Condition(~Q(extension_reason=""), NotNow)],
     back=Correction("report.extend_report"),
 )
 
+_has_late_reports = Q(pk__in=DutyReport.objects.filter(outlasts_sealing=True).values("assessment__plan"))
 TAKE_FILES = Transition(
     "report.store_files",
     rows=plans,
     who=staff(Role.ORGANISER),
-    within={PlanState.RUNNING},
+    within=IN_FORCE,
     not_now=NotUnderWay,
-    needs=[in_plan(Stage.DRAFTING, "pk")],
+    needs=[Condition(Q(state=PlanState.RUNNING) | _has_late_reports, NotUnderWay), in_plan(Stage.DRAFTING, "pk")],
     back=NO_CHANGE,
 )

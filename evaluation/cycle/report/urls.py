@@ -25,4 +25,5 @@ urlpatterns = [
     path("reports/<slug:code>/accept/", reviewing.accept_report, name="accept_report"),
     path("reports/<slug:code>/return/", reviewing.return_report, name="return_report"),
     path("reports/<slug:code>/extend/", reviewing.extend_report, name="extend_report"),
+    path("reports/<slug:code>/waive/", reviewing.waive_revision, name="waive_revision"),
 ]

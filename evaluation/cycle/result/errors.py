@@ -104,6 +104,13 @@ class NotHeard(Refusal):
     now = _("Check the name and the source.")
 
 
+class NoCorrectionOwed(Refusal):
+    code = "result.no_correction_owed"
+    what = _("No corrected result is waiting to be given.")
+    why = _("The result was not corrected, or this has been dealt with.")
+    now = _("Reload the page.")
+
+
 class NotHandedOver(Refusal):
     code = "result.not_handed_over"
     what = _("There is nothing to take back.")

@@ -107,6 +107,10 @@ class Result(models.Model):
     # runs from this moment.
     notified_entered_at = models.DateTimeField(null=True, blank=True)
     notified_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
+    # When figures were corrected that the deputy knew. The office then gives the corrected result, or waives that.
+    corrected_at = models.DateTimeField(null=True, blank=True)
+    correction_given_on = models.DateField(null=True, blank=True)
+    correction_waiver = models.CharField(max_length=200, blank=True, default="", db_default="")  # the reason
     acknowledged_at = models.DateTimeField(null=True, blank=True)
     feedback_text = models.TextField(blank=True)  # 评议意见 in the feedback letter
     publication = models.ForeignKey(Publication, models.PROTECT, null=True, blank=True, related_name="results")

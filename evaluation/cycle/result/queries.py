@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 from datetime import date, timedelta
 
-from django.db.models import Exists, F, Min, Q, QuerySet
+from django.db.models import Exists, F, Min, OuterRef, Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext
 
@@ -21,7 +21,8 @@ from evaluation.cycle.plan.queries import due_on, is_unrated, rules_of, schedule
 from evaluation.cycle.plan.recognition.dates import day_named
 from evaluation.cycle.plan.relations import of, of_own_units, oneself, reviewer
 from evaluation.cycle.plan.states import Delivery, PlanState, Process, Stage
-from evaluation.cycle.result.models import RemarkState, Result, VoterRemark
+from evaluation.cycle.plan.steps import with_step
+from evaluation.cycle.result.models import Handover, RemarkState, Result, VoterRemark
 from evaluation.cycle.result.states import ResultState
 from voting.models import Officer, Poll
 
@@ -29,6 +30,18 @@ PUBLISHES_LATER = Q(parameters__published_later__value=True)  # over plans
 IN_PUBLIC = "on_the_spot"
 RECEIVING = frozenset({Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM})
 IN_THE_HALL = frozenset({Role.GROUP_LEADER, Role.DEPUTY, Role.COLLECTOR, Role.ADMINISTRATOR})
+
+_HANDOVERS = Handover.objects.filter(result=OuterRef("pk"))
+# The deputy still knows only the figures from before a correction. A reply of theirs shows that they know the new
+# ones, and so does a first letter that went out afterwards. No time to object and no sealing ends this.
+CORRECTION_OWED = Q(
+    with_step(Stage.FEEDBACK, "assessment__plan"),
+    ~Exists(_HANDOVERS) | Exists(_HANDOVERS.filter(entered_at__lte=OuterRef("corrected_at"))),
+    state__in=(ResultState.ANNOUNCED, ResultState.FED_BACK),
+    corrected_at__gt=F("notified_at"),
+    correction_given_on=None,
+    correction_waiver="",
+)
 
 
 def results() -> QuerySet[Result]:

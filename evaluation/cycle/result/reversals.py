@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.base.core.undoing.reversals import Reversal, register
 from evaluation.cycle.result import taking_back
 from evaluation.cycle.result.models import Result
-from evaluation.cycle.result.telling.actions import take_back_handover
+from evaluation.cycle.result.telling.actions import reopen_corrected_result, take_back_handover
 
 
 def _page(result: Result) -> str:
@@ -43,6 +43,13 @@ register(
         take_back_handover,
         _("Take back the handing over of the letter"),
         _("The last letter counts as not yet handed over, and takes in what was passed on since."),
+        page=_page,
+        about=_name,
+    ),
+    Reversal(
+        reopen_corrected_result,
+        _("Mark the corrected result as not yet given"),
+        _("It returns to the office's to-dos. A supplement that was sealed for it stays."),
         page=_page,
         about=_name,
     ),

@@ -21,7 +21,7 @@ from evaluation.cycle.plan.todos import about_deputies, ask_deputy, ask_office, 
 from evaluation.cycle.result.grading.from_count import told_again_on
 from evaluation.cycle.result.letters import letters_to_hand_over
 from evaluation.cycle.result.models import TO_BE_READ, Result, VoterRemark
-from evaluation.cycle.result.queries import fed_back_on, objection_due, time_to_object_from
+from evaluation.cycle.result.queries import CORRECTION_OWED, fed_back_on, objection_due, time_to_object_from
 from evaluation.cycle.result.states import ResultState
 
 GIVE_RESULT = Kind("outcome.feed_back", _("Give the deputy the result in private"), "result", ("result.feed_back",))
@@ -34,9 +34,9 @@ ACKNOWLEDGE = Kind(
 )
 TELL_AGAIN = Kind(
     "outcome.tell_again",
-    _("Give the deputy the corrected result, and record their reply"),
-    "result",
-    ("result.acknowledge_result", "result.raise_objection"),
+    _("Give the deputy the corrected result"),
+    "telling_sheet",
+    ("result.give_corrected_result", "result.waive_corrected_result"),
 )
 ANSWER = Kind("outcome.answer", _("Answer objection"), "result", ("result.answer_objection",))
 ACKNOWLEDGE_REPLY = Kind(
@@ -139,17 +139,12 @@ def _may_reply(about: Assessment) -> bool:
 
 @about_deputies("result__tally", lasting=True)
 def todos_after_correction(assessments: Sequence[Assessment]) -> Iterator[Todo]:
-    """Until the deputy replies, or the new time to object is over. No step waits for it."""
-    for about in assessments:
-        result = getattr(about, "result", None)
-        if result is None or result.state not in {ResultState.ANNOUNCED, ResultState.FED_BACK}:
-            continue
-        is_open = about.plan.state == PlanState.RUNNING and about.participation == Participation.ACTIVE
-        if is_open and (day := told_again_on(result)) and asks_for(about.plan, ACKNOWLEDGE.name):
-            todo = ask_office(TELL_AGAIN, about, None)
-            todo.expires_on = objection_due(about.plan, day)
-            if not (todo.expires_on and is_final(result, about)):
-                yield todo
+    """A corrected result is owed until it is given or waived, also in a sealed year. No step waits for it."""
+    active = (about for about in assessments if about.participation == Participation.ACTIVE)
+    corrected = {about.pk: about for about in active if hasattr(about, "result") and about.result.corrected_at}
+    owed = Result.objects.filter(CORRECTION_OWED, assessment__in=list(corrected))
+    for assessment_id in owed.values_list("assessment", flat=True):
+        yield ask_office(TELL_AGAIN, corrected[assessment_id], None)
 
 
 def last_word_on(result: Result, about: Assessment) -> date | None:

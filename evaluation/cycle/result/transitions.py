@@ -9,7 +9,7 @@ from django.db.models import Exists, OuterRef, Q
 
 from evaluation.base.core.models import Recording
 from evaluation.base.core.transitions import Condition, Transition
-from evaluation.base.core.undoing.way_back import REPEAT, Correction, Undo
+from evaluation.base.core.undoing.way_back import REDO, REPEAT, Correction, Undo
 from evaluation.cycle.meeting.states import NOT_OVER, MeetingState
 from evaluation.cycle.meeting.transitions import NOT_CANCELLED, OPEN_YEAR, leading, leading_for_real
 from evaluation.cycle.opinion.queries import raw_reader
@@ -19,9 +19,9 @@ from evaluation.cycle.plan.relations import deputy, of
 from evaluation.cycle.plan.states import IN_FORCE, Participation, Stage
 from evaluation.cycle.plan.steps import at_step, in_turn
 from evaluation.cycle.plan.transitions import YEAR, by_reviewer, by_writer
-from evaluation.cycle.result.errors import NotHandedOver, OnTheSpot, WrongState
+from evaluation.cycle.result.errors import NoCorrectionOwed, NotHandedOver, OnTheSpot, WrongState
 from evaluation.cycle.result.models import Handover, Objection, Result
-from evaluation.cycle.result.queries import results, with_readable_words
+from evaluation.cycle.result.queries import CORRECTION_OWED, results, with_readable_words
 from evaluation.cycle.result.states import ResultState
 
 GRADED, ANNOUNCED, FED_BACK, ACKNOWLEDGED, DISPUTED, ANSWERED = ResultState
@@ -63,6 +63,18 @@ TAKE_BACK_HANDOVER = reviewing(
     "result.take_back_handover",
     needs=[*FEEDBACK, Condition(_handed_over, NotHandedOver)],
     back=Correction("result.hand_over_letter"),
+)
+of_correction = partial(
+    reviewing,
+    needs=[*STANDS, Condition(CORRECTION_OWED, NoCorrectionOwed)],
+    back=Undo("result.reopen_corrected_result"),
+)
+GIVE_CORRECTED = of_correction("result.give_corrected_result")
+WAIVE_CORRECTED = of_correction("result.waive_corrected_result", who=of(recorder))
+REOPEN_CORRECTED = reviewing(
+    "result.reopen_corrected_result",
+    needs=[*STANDS, Condition(~Q(correction_given_on=None, correction_waiver=""), WrongState)],
+    back=REDO,
 )
 SORT_REMARKS = reviewing("result.sort_remarks", who=of(raw_reader), back=REPEAT)
 ANSWER = reviewing(

@@ -20,6 +20,7 @@ urlpatterns = [
     path("results/<slug:code>/object/take-back/", one_result.take_back_objection, name="take_back_objection"),
     path("results/<slug:code>/feedback/take-back/", one_result.take_back_feedback, name="take_back_feedback"),
     path("results/<slug:code>/answer/", one_result.answer_objection, name="answer_objection"),
+    path("results/<slug:code>/correction/waive/", telling.waive_corrected_result, name="waive_corrected_result"),
     path("meetings/held/record/", tally.record_held_meeting, name="record_held_meeting"),
     path("meetings/<slug:code>/tally/", tally.record_tally, name="record_tally"),
     path("meetings/<slug:code>/count/", hall_count.count_ballots, name="count_ballots"),

@@ -37,6 +37,8 @@ withdraw_report    POST   set     403    404    set    404   404     404    404 
 review_report      GET    200     200    404    set    404   404     404    404    404   | 404    404   404    | in
 accept_report      POST   set     set    404    403    404   404     404    404    404   | 404    404   404    | in
 return_report      POST   set     set    404    403    404   404     404    404    404   | 404    404   404    | in
+waive_revision     GET    409     403    404    403    404   404     404    404    404   | 404    404   404    | in
+waive_revision     POST   422     403    404    403    404   404     404    404    404   | 404    404   404    | in
 extend_report      GET    200     200    404    403    404   404     404    404    404   | 404    404   404    | in
 extend_report      POST   set     set    404    403    404   404     404    404    404   | 404    404   404    | in
 """

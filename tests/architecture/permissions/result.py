@@ -25,6 +25,8 @@ record_reply       POST   422     403     404    403    404    404    404    403
 take_back_acknowledgement POST 409 403    404    403    404    404    404    403    404    | 404    404    404    | in
 take_back_objection       POST 409 403    404    403    404    404    404    403    404    | 404    404    404    | in
 take_back_feedback        POST 409 403    404    403    404    404    404    403    404    | 404    404    404    | in
+waive_corrected_result GET  409   403     404    403    404    404    404    403    404    | 404    404    404    | in
+waive_corrected_result POST 422   403     404    403    404    404    404    403    404    | 404    404    404    | in
 answer_objection   POST   422     422     404    403    404    404    404    403    404    | 404    404    404    | in
 results            GET    200     200     404    200    404    404    404    200    200    | 404    404    404    | in
 announce_results   POST   409     409     404    403    404    404    404    403    403    | 404    404    404    | in
@@ -83,6 +85,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
             "acknowledge_result",
             "raise_objection",
             "answer_objection",
+            "waive_corrected_result",
             "record_reply",
             "take_back_acknowledgement",
             "take_back_objection",

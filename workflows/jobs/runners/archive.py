@@ -5,7 +5,14 @@ from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.actions.copies import keep_printed
 from evaluation.cycle.archive.actions.filing import file_papers, store_kit
 from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
-from evaluation.cycle.archive.actions.supplements import RECTIFICATION_JOB, file_rectification, supplement_rectification
+from evaluation.cycle.archive.actions.supplements import (
+    RECTIFICATION_JOB,
+    REPORT_JOB,
+    file_late_report,
+    file_rectification,
+    supplement_rectification,
+    supplement_report,
+)
 from evaluation.cycle.archive.comparing.outdated import COMPARE_JOB
 from evaluation.cycle.archive.letters.kit import kit_of
 from evaluation.cycle.archive.receivers.stale_drafts import compare_papers
@@ -64,3 +71,11 @@ def supplement(work: Work) -> Ending | None:
     by = system_membership(assessment.plan.congress)
     papers = file_rectification(assessment=assessment, by=by, progress=work.progress)
     return lambda: supplement_rectification(assessment=assessment, papers=papers, by=by)
+
+
+@runner(REPORT_JOB, style=Style.LONG, bulk=True)
+def supplement_late_report(work: Work) -> Ending | None:
+    """Add a supplement to the archive for a returned report that was accepted after sealing."""
+    assessment = Assessment.objects.select_related("plan__congress", "mandate__deputy").get(pk=work.facts["assessment"])
+    papers = file_late_report(assessment)
+    return lambda: supplement_report(assessment, papers)

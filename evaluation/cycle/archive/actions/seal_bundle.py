@@ -43,6 +43,7 @@ from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import ready_made
 from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.report.actions import keep_revisions_open
 
 # -- Sealing a year, correcting what was sealed, and reporting the year upward.
 
@@ -56,6 +57,7 @@ def seal_bundle(*, plan: Plan, by: Membership, cut_off: bool = False) -> Logged[
     for further in open_further_ratings(plan):
         lock_plan(further)
     check_finished(plan, cut_off=cut_off)
+    keep_revisions_open(plan)
     bundle = _write(plan, by)
     seal_further_ratings(bundle, by)
     return Logged(bundle, {"sha256": bundle.sha256, "cut_off": cut_off})

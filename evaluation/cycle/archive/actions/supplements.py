@@ -1,19 +1,21 @@
 """Seal supplements, and take back a supplement or the report upward."""
 
 from collections.abc import Sequence
+from uuid import uuid4
 
 from django.db.models import Max, Model
 
 from documents.facts import KINDS
 from evaluation.base.core import jobs
-from evaluation.base.core.models import Job
+from evaluation.base.core.models import Job, Scan
 from evaluation.base.core.transitions import Facts, Logged, action
 from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.actions.copies import compare_copies, follow_final, make_way
-from evaluation.cycle.archive.actions.filing import Progress, file_drafts, file_pdfs, to_be_filed
-from evaluation.cycle.archive.bundles.attachments import Attachment, attachments, of_talk
+from evaluation.cycle.archive.actions.filing import Progress, file_drafts, file_paper, file_pdfs, to_be_filed
+from evaluation.cycle.archive.actions.storing import free_name
+from evaluation.cycle.archive.bundles.attachments import Attachment, attachments, of_corrected_result, of_talk
 from evaluation.cycle.archive.bundles.contents import supplement_entries
 from evaluation.cycle.archive.bundles.index import supplement_rows
 from evaluation.cycle.archive.bundles.of_record import papers, papers_in, stem_of, superseded_in
@@ -22,7 +24,7 @@ from evaluation.cycle.archive.catalogue import deputies_of, of_deputy, of_plan
 from evaluation.cycle.archive.comparing.outdated import outdated_prints, watched
 from evaluation.cycle.archive.errors import NothingToSupplement
 from evaluation.cycle.archive.filing.register import filed_papers, pending_papers
-from evaluation.cycle.archive.letters.issuing import letter_of
+from evaluation.cycle.archive.letters.issuing import letter_of, make_draft
 from evaluation.cycle.archive.models import Paper, Supplement, UpwardReport
 from evaluation.cycle.archive.queries import current_bundle, is_sealed, supplements_of
 from evaluation.cycle.archive.transitions import SUPPLEMENT, TAKE_BACK_REPORT, WITHDRAW_SUPPLEMENT
@@ -34,14 +36,16 @@ from evaluation.cycle.rectification.queries import unresolved
 from evaluation.cycle.rectification.states import DONE
 from evaluation.cycle.rectification.transitions import SETTLING
 from evaluation.cycle.report.models import DutyReport, ReportOriginal
-from evaluation.cycle.report.transitions import ADD_ORIGINAL
+from evaluation.cycle.report.transitions import ACCEPT, ADD_ORIGINAL, SUBMIT
 from evaluation.cycle.result.follow_up.transitions import RECORD_TALK
-from evaluation.cycle.result.models import Talk
+from evaluation.cycle.result.models import Result, Talk
+from evaluation.cycle.result.transitions import GIVE_CORRECTED
 
 # -- Supplements (补充卷): what comes after sealing is sealed beside the bundle, which never changes.
 
 
 RECTIFICATION_JOB = "archive.supplement_rectification"
+REPORT_JOB = "archive.supplement_report"
 RECTIFICATION_PAPERS = ("rectify_notice", "rectify_plan", "rectify_report")
 
 
@@ -77,7 +81,8 @@ def file_supplement(
 def ask_for_supplement(action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Listens to the log: once the last open item of a deputy of a sealed year is settled, a job files the papers.
 
-    A talk or a report's original that is entered after sealing makes a supplement at once.
+    So it does once a report that outlasted the sealing is accepted. A talk, a report's original or the giving of a
+    corrected result that is entered after sealing makes a supplement at once.
     """
     for talk in targets if action == RECORD_TALK.name else ():
         if isinstance(talk, Talk):
@@ -85,8 +90,24 @@ def ask_for_supplement(action: str, targets: Sequence[Model], **_kwargs: object)
     for report in targets if action == ADD_ORIGINAL.name else ():
         if isinstance(report, DutyReport):
             _supplement_original(report.assessment)
-    if action not in SETTLING:
-        return
+    for result in targets if action == GIVE_CORRECTED.name else ():
+        if isinstance(result, Result):
+            _supplement_corrected_result(result)
+    if action in {ACCEPT.name, SUBMIT.name}:
+        _ask_for_late_reports(targets)
+    if action in SETTLING:
+        _ask_for_settled_items(targets)
+
+
+def _ask_for_late_reports(targets: Sequence[Model]) -> None:
+    for report in targets:
+        if isinstance(report, DutyReport) and report.outlasts_sealing and report.accepted_id:
+            plan, facts = report.assessment.plan, {"assessment": report.assessment_id}
+            key = f"{_key_stem(plan)}report:{uuid4().hex[:12]}"
+            jobs.enqueue(kind=REPORT_JOB, key=key, congress_id=plan.congress_id, facts=facts)
+
+
+def _ask_for_settled_items(targets: Sequence[Model]) -> None:
     for item in {item.assessment_id: item for item in targets if isinstance(item, Item)}.values():
         about = item.assessment
         if is_sealed(about.plan) and not unresolved(about).exists():
@@ -115,6 +136,54 @@ def _supplement_original(about: Assessment) -> None:
         file_supplement(plan=plan, papers=(), attached=attached, reason=reason, by=system_membership(plan.congress))
 
 
+def _supplement_corrected_result(result: Result) -> None:
+    plan = result.assessment.plan
+    if is_sealed(plan) and current_bundle(plan):
+        line, by = of_corrected_result(result, result.assessment.subject.name), system_membership(plan.congress)
+        file_supplement(plan=plan, papers=(), attached=[line], reason=line.title, by=by)
+
+
+def file_late_report(assessment: Assessment) -> list[Paper]:
+    """File the text of a report that was accepted after sealing, with a PDF if the year was filed with PDFs.
+
+    Return the papers that wait for a supplement. A report that came as a file or on paper has none.
+    """
+    plan, by = assessment.plan, system_membership(assessment.plan.congress)
+    about = deputies_of(plan).get(pk=assessment.pk)
+    entry = next((entry for entry in of_deputy(about) if entry.kind == "duty_report"), None)
+    if entry is None or about.report.accepted is None or about.report.accepted.original_id:
+        return []
+    draft = make_draft(plan.congress, entry)
+    paper = file_paper(
+        plan=plan,
+        kind=entry.kind,
+        file_name=free_name(plan, entry, draft.name),
+        data=draft.data,
+        assessment=about,
+        written_on=draft.facts.made_on,
+        by=by,
+    )
+    pdfs = file_pdfs(plan, [paper], by, lambda _done: None) if _was_filed_with_pdfs(plan) else []
+    return [filed for filed in (paper, *pdfs) if filed.pending]
+
+
+def supplement_report(assessment: Assessment, papers: Sequence[Paper]) -> None:
+    """Seal what `file_late_report` returned, with the original and the scans of the accepted version."""
+    plan, version = assessment.plan, DutyReport.objects.get(assessment=assessment).accepted
+    if version is None:  # the acceptance was taken back meanwhile
+        return
+    recordings = {version.recording_id, *version.reviews.values_list("recording", flat=True)}
+    of_report = (each for each in attachments(plan, assessment) if each.kind == "duty_report")
+    attached = [each for each in of_report if not isinstance(each.row, Scan) or each.row.recording_id in recordings]
+    if papers or attached:
+        reason = f"报告修改稿（{assessment.subject.name}）"
+        file_supplement(plan=plan, papers=papers, attached=attached, reason=reason, by=system_membership(plan.congress))
+
+
+def _was_filed_with_pdfs(plan: Plan) -> bool:
+    return plan.papers.filter(file_name__endswith=".pdf", uploaded=False).exists()
+
+
 def file_rectification(
     *, assessment: Assessment, by: Membership, progress: Progress = lambda _done, _of: None
 ) -> list[Paper]:
@@ -137,7 +206,7 @@ def file_rectification(
         papers = [*filed_papers(plan, assessment=assessment, **kinds), *filed_papers(plan, assessment=None, **kinds)]
         return list({paper.file_name: paper for paper in papers_in(papers) if stem_of(paper) not in outdated}.values())
 
-    if plan.papers.filter(file_name__endswith=".pdf", uploaded=False).exists():
+    if _was_filed_with_pdfs(plan):
         file_pdfs(plan, filed(), by, lambda done: progress(done, len(wanted) + 1))
     last = {paper.file_name: paper for paper in filed()}
     # the PDF of an earlier making would contradict the Word file

@@ -105,6 +105,8 @@ def attachments(plan: Plan, assessment: Assessment | None = None) -> list[Attach
         attached += _scans(recording, kind, f"{reword(title, vocabulary)}（{names[about]}）")
     for talk in Talk.objects.filter(result__assessment__in=deputies, held=True).select_related("result"):
         attached.append(_talk_record(talk, names[talk.result.assessment_id]))
+    corrected = Result.objects.filter(assessment__in=deputies, correction_given_on__isnull=False)
+    attached += [of_corrected_result(result, names[result.assessment_id]) for result in corrected]
     if assessment is None:
         attached += _of_meetings(plan)
     for evidence in Evidence.objects.filter(item__assessment__in=deputies).select_related("item"):
@@ -172,6 +174,12 @@ def of_talk(talk: Talk) -> list[Attachment]:
 
 def _talk_record(talk: Talk, name: str) -> Attachment:
     return Attachment("feedback_letter", f"约谈记录（{name}）", "", talk.day, None, WITHHELD, withheld=True)
+
+
+def of_corrected_result(result: Result, name: str) -> Attachment:
+    """Return the index's line about the giving of a corrected result."""
+    title = f"更正后的测评结果反馈记录（{name}）"
+    return Attachment("feedback_letter", title, "", result.correction_given_on, None, "仅登记反馈日期")
 
 
 def _with_scans(recordings: QuerySet[Recording]) -> QuerySet[Recording]:

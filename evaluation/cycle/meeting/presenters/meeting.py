@@ -56,7 +56,9 @@ def unaccepted_words(meeting: Meeting) -> list[str]:
     for agenda_item in without_accepted_report(meeting):
         report = getattr(agenda_item.assessment, "report", None)
         state = report.get_state_display() if report else _("not started")
-        if Stage.DRAFTING in meeting.plan.on_paper and (report is None or report.state == ReportState.DRAFTING):
+        if report and report.waiver_reason:
+            state = _("Revision waived")
+        elif Stage.DRAFTING in meeting.plan.on_paper and (report is None or report.state == ReportState.DRAFTING):
             state = _("written on paper, review not recorded")
         words.append(_("%(name)s: %(state)s") % {"name": agenda_item.subject.name, "state": state})
     return words

@@ -12,14 +12,14 @@ from django.utils.translation import ngettext
 
 from documents.wordcount import Count, count
 from documents.wordcount.speech import estimate
+from evaluation.base.core.models import Todo
 from evaluation.base.core.rounding import half_up
 from evaluation.base.core.transitions import allowed, may_record
-from evaluation.base.core.wording import join_words
+from evaluation.base.core.wording import join_words, labelled
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.queries.people import memberships_of
 from evaluation.base.roster.states import SUBJECT_ROLES, Role
 from evaluation.cycle.plan.models import ContentItem
-from evaluation.cycle.plan.on_paper import stages_on_paper
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.queries import acting_reviewers
 from evaluation.cycle.plan.states import Participation, PlanState, Stage
@@ -34,7 +34,18 @@ from evaluation.cycle.report.queries import visible_to
 from evaluation.cycle.report.questions import QUESTION, without_questions
 from evaluation.cycle.report.start import without_answered
 from evaluation.cycle.report.states import ReportState
-from evaluation.cycle.report.transitions import ACCEPT, ADD_ORIGINAL, EXTEND, RETURN, SAVE, SUBMIT, TAKE_BACK, WITHDRAW
+from evaluation.cycle.report.todos import DRAFT, REVISE
+from evaluation.cycle.report.transitions import (
+    ACCEPT,
+    ADD_ORIGINAL,
+    EXTEND,
+    RETURN,
+    SAVE,
+    SUBMIT,
+    TAKE_BACK,
+    WAIVE,
+    WITHDRAW,
+)
 
 
 class ReportPage:
@@ -82,10 +93,13 @@ class ReportPage:
     def may_take_back(self) -> bool:
         return bool(self.handed_in and self.handed_in.recording) and allowed(self.reader, TAKE_BACK, self.report)
 
-    @property
+    @cached_property
     def is_awaited(self) -> bool:
-        """Whether its deadline still applies."""
-        return self.report.state in SUBMIT.within and Stage.DRAFTING not in stages_on_paper(self.plan)
+        """Whether its deadline still applies, which is so while it has a to-do."""
+        if self.report.state not in SUBMIT.within:
+            return False
+        own = Todo.objects.filter(subject_type="plan.assessment", subject_id=self.assessment.pk)
+        return own.filter(kind__in=(DRAFT.name, REVISE.name)).exists()
 
     @property
     def is_on_paper(self) -> bool:
@@ -93,8 +107,9 @@ class ReportPage:
 
     @property
     def expected(self) -> bool:
-        """Whether a report is still expected: the plan is running and the deputy is taking part."""
-        return self.assessment.participation == Participation.ACTIVE and self.plan.state == PlanState.RUNNING
+        """Whether a report is still expected: no sealing has ended it, and the deputy is taking part."""
+        is_open = self.plan.state == PlanState.RUNNING or self.report.outlasts_sealing
+        return is_open and self.assessment.participation == Participation.ACTIVE
 
     @property
     def own(self) -> bool:
@@ -119,6 +134,8 @@ class ReportPage:
         return self._while_outstanding()
 
     def _while_outstanding(self) -> str:
+        if self.report.waiver_reason:
+            return labelled(self.report.status, self.report.waiver_reason)
         if self.report.state == ReportState.RETURNED:
             shown = _("Revise your report using the comments and submit it again.")
             return shown if self.own else _("The report was returned for revision and has not been submitted again.")
@@ -153,6 +170,10 @@ class ReportPage:
     @cached_property
     def extendable(self) -> bool:
         return allowed(self.reader, EXTEND, self.report)
+
+    @cached_property
+    def waivable(self) -> bool:
+        return self.last_review is not None and allowed(self.reader, WAIVE, self.report)
 
     @cached_property
     def as_deputy(self) -> Membership | None:

@@ -5,12 +5,16 @@ from functools import partial
 
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from documents.errors import Refusal
 from documents.forms.answering import posted
+from evaluation.base.core.forms.fields import ReasonForm
 from evaluation.base.core.forms.recording import FIELDS, offer_recording
+from evaluation.base.core.pages.action_page import ActionPage
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.states import Stage
@@ -122,3 +126,18 @@ def extend_report(request: MemberRequest, code: str) -> HttpResponse:
         message=_("New deadline recorded."),
         then=redirect("report", code),
     )
+
+
+waive_revision = ActionPage(
+    actions.waive_revision,
+    ReasonForm,
+    row=lambda request, code: page_of(request, code).report,
+    title=gettext_lazy("Waive the revision"),
+    lead=lambda report: report.assessment.subject.name,
+    explanation=[
+        gettext_lazy("Nobody is asked for this report any more. The version that was returned stays on record.")
+    ],
+    button=gettext_lazy("Waive the revision"),
+    back=lambda report: reverse("report", args=[report.assessment.code]),
+    message=gettext_lazy("Saved."),
+)

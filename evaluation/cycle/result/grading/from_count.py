@@ -178,7 +178,9 @@ def notify_again(result: Result, tally: RecordedTally, rules: Rules, by: Members
     result.objections.filter(answered_at=None).update(answer=answer, answered_at=now, answered_by=by)
     result.state, result.notified_entered_at, result.acknowledged_at = _notified_state(rules), now, None
     result.publication = None  # the new figures were not published
-    result.save(update_fields=["publication", "state", "notified_entered_at", "acknowledged_at"])
+    result.corrected_at, result.correction_given_on, result.correction_waiver = now, None, ""
+    of_correction = ["corrected_at", "correction_given_on", "correction_waiver"]
+    result.save(update_fields=["publication", "state", "notified_entered_at", "acknowledged_at", *of_correction])
     link = reverse("result", args=[result.assessment.code])
     notify_deputy(result.assessment, f"result.corrected:{tally.pk}", CORRECTED, link)
 

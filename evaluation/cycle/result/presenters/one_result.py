@@ -45,6 +45,7 @@ from evaluation.cycle.result.transitions import (
     ACKNOWLEDGE,
     ANSWER,
     FEED_BACK,
+    GIVE_CORRECTED,
     OBJECT,
     SORT_REMARKS,
     TAKE_BACK_ACKNOWLEDGEMENT,
@@ -246,6 +247,10 @@ class ResultPage:
         return FEED_BACK in self._allowed
 
     @property
+    def may_give_corrected(self) -> bool:
+        return self.result.corrected_at is not None and allowed(self.member, GIVE_CORRECTED, self.result)
+
+    @property
     def next_to_tell(self) -> Assessment | None:
         """Another deputy of the plan whom this reader has yet to tell, or whose ballot comments to read."""
         if not FEED_BACK.role_may(self.member) or self.member.role in SUBJECT_ROLES:
@@ -308,6 +313,8 @@ class ResultPage:
         for number, handover in enumerate(self.handovers):
             if number or self.rules.announce == "on_the_spot":
                 steps.append({"at": handover.day, "what": _("Feedback letter handed over")})
+        if self.result.correction_given_on and self.reads_words:
+            steps.append({"at": self.result.correction_given_on, "what": _("Corrected result given")})
         for objection in self.objections if self.reads_words else ():
             steps.append(self._step(_("Objection raised"), objection.raised_at, OBJECT.name, note=objection.text))
             steps += [

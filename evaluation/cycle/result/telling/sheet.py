@@ -9,7 +9,7 @@ from django import forms
 from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.html import format_html
+from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
@@ -30,13 +30,20 @@ from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.result import actions
 from evaluation.cycle.result.hooks import DELIVERIES
-from evaluation.cycle.result.letters import letters_to_hand_over, unrated_with_letter
+from evaluation.cycle.result.letters import key_of_letter, letters_to_hand_over, unrated_with_letter
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import meeting_of, results
 from evaluation.cycle.result.raised.gathering import RaisedState, everything_raised
-from evaluation.cycle.result.telling.actions import hand_over_letter
+from evaluation.cycle.result.telling.actions import give_corrected_result, hand_over_letter
 from evaluation.cycle.result.todos import is_final
-from evaluation.cycle.result.transitions import ACKNOWLEDGE, FEED_BACK, HAND_OVER, WRITE_LETTER
+from evaluation.cycle.result.transitions import (
+    ACKNOWLEDGE,
+    FEED_BACK,
+    GIVE_CORRECTED,
+    HAND_OVER,
+    WAIVE_CORRECTED,
+    WRITE_LETTER,
+)
 
 _AWAITED, _AGREES = "awaited", "agrees"
 _REPLIES = [(_AWAITED, _("No reply yet")), (_AGREES, _("No objection"))]
@@ -50,6 +57,12 @@ class _Awaited:
     is_unacknowledged: bool
     unread: int  # what waits for the office
     letter: int = 0  # the number of the letter that is to be handed over; 0: none, or it goes with the telling
+    is_corrected: bool = False  # the corrected result is still to be given
+    may_waive: bool = False
+
+    @property
+    def is_to_be_given(self) -> bool:
+        return bool(self.is_untold or self.is_undelivered or self.letter or self.is_corrected)
 
 
 def _awaited(plan: Plan, by: Membership) -> list[_Awaited]:
@@ -60,9 +73,12 @@ def _awaited(plan: Plan, by: Membership) -> list[_Awaited]:
     replies = replies.prefetch_related("objections", "handovers") if asks_reply else replies.none()
     unacknowledged = {result.pk for result in replies if not is_final(result, result.assessment)}
     letters = letters_to_hand_over(HAND_OVER.open_to(by).filter(assessment__plan=plan).prefetch_related("handovers"))
-    rows = results().filter(assessment__plan=plan).annotate(is_untold=FEED_BACK.flag(by))
+    rows = results().filter(assessment__plan=plan)
+    rows = rows.annotate(
+        is_untold=FEED_BACK.flag(by), is_corrected=GIVE_CORRECTED.flag(by), may_waive=WAIVE_CORRECTED.flag(by)
+    )
     unsent = Q(assessment__in=[*undelivered, *letters], notified_at__isnull=False)
-    rows = rows.filter(Q(is_untold=True) | Q(pk__in=unacknowledged) | unsent)
+    rows = rows.filter(Q(is_untold=True) | Q(is_corrected=True) | Q(pk__in=unacknowledged) | unsent)
     gathered = everything_raised(read_by(by).filter(plan=plan))
     unread = {about: sum(raised.state == RaisedState.WAITING for raised in gathered[about]) for about in gathered}
     return [
@@ -73,6 +89,8 @@ def _awaited(plan: Plan, by: Membership) -> list[_Awaited]:
             is_unacknowledged=result.pk in unacknowledged or (asks_reply and result.is_untold),
             unread=unread.get(result.assessment_id, 0),
             letter=letters.get(result.assessment_id, 0),
+            is_corrected=result.is_corrected,
+            may_waive=result.may_waive,
         )
         for result in rows.select_related("assessment__reviewer__user").order_by("assessment__order", "pk")
     ]
@@ -112,11 +130,14 @@ class _Row(SheetRow):
         page = reverse("result", args=[result.assessment.code])
         self.show(about=format_html('<a href="{}">{}</a>', page, result.assessment.subject.name))
         self.initial["text"] = result.feedback_text
-        if not (self.item.is_untold or self.item.is_undelivered or self.item.letter):
+        if not self.item.is_to_be_given:
             self.show(told="")
         if not self.item.is_unacknowledged:
             self.show(reply="")
-        if self.item.letter > 1:
+        if self.item.is_corrected and self.item.letter != 1:
+            self.show(text="")
+            self.below = self._about_correction()
+        elif self.item.letter > 1:
             self.show(text="")
             key = f"feedback_letter-{result.assessment.code}-{self.item.letter}"
             letter = reverse("paper", args=[self.sheet.plan.code, key])
@@ -125,6 +146,18 @@ class _Row(SheetRow):
             words = gettext("Opinions waiting: %d. What is passed on later goes into a further letter.")
             sheet = reverse("opinion_sheet", args=[self.sheet.plan.code], query={"then": "telling"})
             self.below = format_html('<a href="{}">{}</a>', sheet, words % self.item.unread)
+
+    def _about_correction(self) -> str:
+        """Return the row's note, with links to each letter that a tick records as given, and to the waiver."""
+        code, plan = self.item.result.assessment.code, self.sheet.plan
+        letters = {1: gettext("Download feedback letter")}
+        if self.item.letter:
+            letters[self.item.letter] = gettext("Download further letter")
+        links = [(reverse("paper", args=[plan.code, key_of_letter(code, n)]), label) for n, label in letters.items()]
+        if self.item.may_waive:
+            links.append((reverse("waive_corrected_result", args=[code]), gettext("Waive giving it")))
+        linked = format_html_join(" · ", '<a href="{}">{}</a>', links)
+        return format_html("{} {}", gettext("The corrected result has not been given yet."), linked)
 
     @cached_property
     def is_filled(self) -> bool:
@@ -140,6 +173,8 @@ class _Row(SheetRow):
             actions.feed_back(result=result, text=typed["text"], by=teller)
         elif "text" in typed and typed["text"].split() != result.feedback_text.split():
             actions.write_letter(result=result, text=typed["text"], by=by)
+        if is_told and self.item.is_corrected and self.item.letter != 1:  # a first letter has the corrected figures
+            give_corrected_result(result=result, day=typed.get("day"), by=by)
         if is_told and self.item.letter:
             hand_over_letter(result=result, day=typed.get("day"), by=by)
         if is_told and self.item.is_undelivered:
@@ -157,7 +192,7 @@ class TellingSheet(Sheet):
 
     row_class = _Row
     folded = ("day",)
-    repeated_actions = (FEED_BACK.name, WRITE_LETTER.name, HAND_OVER.name, ACKNOWLEDGE.name)
+    repeated_actions = (FEED_BACK.name, WRITE_LETTER.name, HAND_OVER.name, GIVE_CORRECTED.name, ACKNOWLEDGE.name)
     told_by = forms.ChoiceField(
         label=_("Who did it"),
         choices=[("named", _("The person named for each deputy")), ("office", _("The office itself"))],
@@ -196,7 +231,7 @@ class TellingSheet(Sheet):
 
     @property
     def only_awaits_replies(self) -> bool:
-        return not any(row.is_untold or row.is_undelivered or row.letter for row in self.awaited)
+        return not any(row.is_to_be_given for row in self.awaited)
 
     @property
     def saves_only_words(self) -> bool:
@@ -234,7 +269,8 @@ class TellingSheet(Sheet):
         """The names of those who were just told, if their measures already had a day and the limit runs from now."""
         if not rules_of(self.plan).rectify_within.startswith(FROM_FEEDBACK):
             return []
-        first = (row.item for row in self.filled_rows if row.cleaned_data.get("told") and row.item.letter <= 1)
+        given = (row.item for row in self.filled_rows if row.cleaned_data.get("told"))
+        first = (each for each in given if each.letter == 1 or not (each.letter or each.is_corrected))
         told = self.plan.assessments.filter(result__in=[each.result for each in first])
         return [
             about.subject.name for about in told.filter(items__due_on__isnull=False, items__came_from=None).distinct()

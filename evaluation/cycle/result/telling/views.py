@@ -5,8 +5,11 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods
 
+from evaluation.base.core.forms.fields import ReasonForm
+from evaluation.base.core.pages.action_page import ActionPage
 from evaluation.base.core.views import answer, only_for
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Membership
@@ -18,7 +21,8 @@ from evaluation.cycle.plan.queries import plans_seen_by, rules_of
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.result.models import Handover
-from evaluation.cycle.result.queries import has_letter, measures_due, with_readable_words
+from evaluation.cycle.result.queries import has_letter, measures_due, visible_to, with_readable_words
+from evaluation.cycle.result.telling import actions
 from evaluation.cycle.result.telling.sheet import TellingSheet
 
 _LONG_LETTER = 10  # opinions, each on a line of its own
@@ -72,3 +76,16 @@ def _has_letters(plan: Plan, by: Membership) -> bool:
     readable = with_readable_words(by).filter(assessment__plan=plan)
     first = readable.exclude(notified_at=None).first() or readable.first()
     return has_step(plan, Stage.FEEDBACK) and first is not None and has_letter(first)
+
+
+waive_corrected_result = ActionPage(
+    actions.waive_corrected_result,
+    ReasonForm,
+    row=lambda request, code: get_object_or_404(visible_to(request.membership), assessment__code=code),
+    title=gettext_lazy("Waive giving the corrected result"),
+    lead=lambda result: result.assessment.subject.name,
+    explanation=[gettext_lazy("The correction stands. Only the to-do ends, and your reason stays on record.")],
+    button=gettext_lazy("Waive giving it"),
+    back=lambda result: reverse("result", args=[result.assessment.code]),
+    message=gettext_lazy("Saved."),
+)

@@ -44,6 +44,8 @@ EXTEND       insider colleague  | drafting submitted returned
 TAKE_BACK                       |
 TAKE_BACK_REVIEW                |
 TAKE_BACK_EXTENSION             |
+WAIVE                           |
+TAKE_BACK_WAIVER                |
 ADD_ORIGINAL insider            | submitted accepted
 REMOVE_ORIGINAL                 |
 """
@@ -62,6 +64,8 @@ GIVEN: dict[str, Callable[[DutyReport], dict[str, Any]]] = {
     "TAKE_BACK_EXTENSION": lambda _: {"reason": "点错了"},  # only after an extension
     "ADD_ORIGINAL": lambda _: {"data": "初稿".encode(), "file_name": "述职报告.txt"},
     "REMOVE_ORIGINAL": lambda _: {},  # only of one that was added
+    "WAIVE": lambda _: {"reason": "住院"},  # only after a return
+    "TAKE_BACK_WAIVER": lambda _: {},
     "RETURN": lambda _: {"remarks": "请补充不足"},
     "EXTEND": lambda report: {"due_on": report.due_on + timedelta(days=1) if report.due_on else None, "reason": "住院"},
 }
@@ -74,6 +78,8 @@ DO: dict[str, Callable[..., object]] = {
     "REMARK": actions.remark_on_passage,
     "REMOVE_REMARK": actions.remove_remark,
     "ACCEPT": actions.accept_report,
+    "WAIVE": actions.waive_revision,
+    "TAKE_BACK_WAIVER": actions.take_back_waiver,
     "RETURN": actions.return_report,
     "EXTEND": actions.extend_report,
     "ADD_ORIGINAL": actions.add_original,

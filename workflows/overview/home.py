@@ -29,7 +29,8 @@ from evaluation.cycle.plan.subjects import subject_name
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.plan.transitions import CHOOSE, REMIND
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.queries import escalated_to, unescalated
+from evaluation.cycle.rectification.queries import OWED_ON, escalated_to, standings, unescalated
+from evaluation.cycle.rectification.queries import visible_to as items_visible_to
 from evaluation.cycle.result.follow_up.queries import publishable
 from evaluation.cycle.result.follow_up.transitions import PUBLISH
 from workflows.flows.desk_pages import PUBLICATION
@@ -39,7 +40,7 @@ from workflows.overview.desk import Desk, Turn, desks_of, has_desk
 from workflows.overview.inbox import SOON, TodoRow, asked_for, collections_of, lines
 from workflows.overview.own_turn import OwnTurn, own_turns
 from workflows.overview.reminding import last_reminded
-from workflows.overview.waiting import Waiting, awaited_by, todos_seen_by, waiting_for
+from workflows.overview.waiting import Waiting, handed_in_to, todos_seen_by, waiting_for
 from workflows.overview.year import Year, period_of_plan, stages_asked, steps_with_days
 from workflows.overview.year_charts import YearCharts
 
@@ -196,7 +197,7 @@ class HomePage:
     @cached_property
     def _open(self) -> list[Plan]:
         congresses = frozenset(membership.congress_id for membership in self.mine)
-        return list(_plans(congresses=congresses, reminds=REMIND.flag(self.who), awaited=awaited_by(self.who)))
+        return list(_plans(congresses=congresses, reminds=REMIND.flag(self.who), handed_in=handed_in_to(self.who)))
 
     @cached_property
     def plans(self) -> list[Plan]:
@@ -315,18 +316,18 @@ class HomePage:
         ]
 
     def _overdue_items(self, who: Membership) -> list[TodoLine]:
-        """Return one line for the organiser that counts the items past their own deadline.
+        """Return one line for the organiser with the number of overdue items, as the list behind it has them.
 
-        Escalated items have their own lines, and a missing measure has its own to-do.
+        There is none if all of them are escalated, or none has a deadline of its own: those have other lines.
         """
-        late = [plan for plan in self.plans if vars(plan)["has_overdue_items"] and plan.congress_id == who.congress_id]
-        if who.role != Role.ORGANISER or not late:
+        own = (vars(plan) for plan in self.plans if plan.congress_id == who.congress_id)
+        if who.role != Role.ORGANISER or not any(plan["has_overdue_items"] or plan["has_escalations"] for plan in own):
             return []
-        items = unescalated(self.today).filter(assessment__plan__in=late)
-        count, first = items.aggregate(count=Count("pk"), first=Min("due_on")).values()
+        items = items_visible_to(who).filter(standings(self.today)["overdue"])
+        count, first = items.aggregate(count=Count("pk"), first=Min(OWED_ON, filter=Q(escalated_at=None))).values()
         about = ngettext("%(count)s rectification item", "%(count)s rectification items", count) % {"count": count}
         page = reverse("list_items", query={"show": "overdue"})
-        return [TodoLine(_("Follow up overdue rectification"), page, who, about, first)] if count else []
+        return [TodoLine(_("Follow up overdue rectification"), page, who, about, first)] if first else []
 
     def _collections(self, who: Membership) -> list[TodoLine]:
         page = reverse("add_opinion")
@@ -402,16 +403,18 @@ class HomePage:
         ]
 
 
-def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> QuerySet[Plan]:
+def _plans(*, congresses: frozenset[int], reminds: Expression, handed_in: Q) -> QuerySet[Plan]:
     """Return draft and active annual plans, and any other plan that still has to-dos or results to publish.
 
-    Each is annotated with `reminds` (whether the user may send reminders), `asked` (the number of deputies whose
-    reports the user follows) and `has_overdue_items`.
+    Each is annotated with `reminds` (whether the user may send reminders), `handed_in` (how many of the reports
+    that the user follows are in) and `has_overdue_items`.
     """
     late = unescalated(timezone.localdate()).filter(assessment__plan=OuterRef("pk"))
     plans = _open_plans().filter(congress__in=congresses).prefetch_related(steps_with_days())
     return plans.annotate(
-        has_overdue_items=Exists(late), reminds=reminds, asked=number_of(Assessment.objects.filter(awaited), "plan")
+        has_overdue_items=Exists(late),
+        reminds=reminds,
+        handed_in=number_of(Assessment.objects.filter(handed_in), "plan"),
     )
 
 

@@ -56,7 +56,7 @@ def onboarding_steps(who: Membership, draft: Plan | None, done: Collection[int] 
         return [_from_towns(last)]
     next_year = _from_last_year(last)
     if last and next_year and vars(last)["has_deputies"]:  # an office that has finished a year skips the basics
-        return [_from_draft(draft) if draft else replace(next_year, notes=_left_by(last, vars(last)["still_open"]))]
+        return [_from_draft(draft) if draft else replace(next_year, notes=_left_by(last, who))]
     roles = Membership.objects.filter(congress=who.congress_id, ended_at=None, deputy__isnull=False)
     term = OnboardingStep(
         _("Enter the current term"),
@@ -133,13 +133,13 @@ def _from_last_year(last: Plan | None) -> OnboardingStep | None:
     )
 
 
-def _left_by(last: Plan, still_open: int) -> tuple[str, ...]:
+def _left_by(last: Plan, who: Membership) -> tuple[str, ...]:
     """Return notes on who has yet to report, who was deferred, and how many items are open.
 
     No names are given for a plan that was sent down, because each town chooses its own deputies.
     """
     notes = []
-    due = still_due(last) if last.state != PlanState.SENT_DOWN else []
+    due = still_due(last, who) if last.state != PlanState.SENT_DOWN else []
     if due:
         notes.append(
             _("Still due to report: %(names)s") % {"names": first_names([m.deputy.distinct_name for m in due])}
@@ -147,7 +147,7 @@ def _left_by(last: Plan, still_open: int) -> tuple[str, ...]:
         deferred = deferred_in(last.congress_id, last.year)
         if names := [mandate.deputy.distinct_name for mandate in due if mandate.deputy_id in deferred]:
             notes.append(_("Deferred in %(year)s: %(names)s") % {"year": last.year, "names": first_names(names)})
-    if still_open:
+    if still_open := vars(last)["still_open"]:
         notes.append(_("Rectification items still open: %(count)s") % {"count": still_open})
     return tuple(notes)
 

@@ -69,13 +69,11 @@ def last_reminded(users: Iterable[int]) -> dict[int, date]:
 
 
 def to_chase(todos: Sequence[Todo], by: Membership) -> int:
-    """Return how many of these to-dos of other people are overdue or due on the next deadline."""
+    """Return how many of these to-dos belong to other people, which is the length of `awaited`."""
     own = {role.deputy_id for role in getattr(by.user, "roles_now", None) or by.user.memberships.all()}
     # Another deputy can always be notified or telephoned, so there is no need to load hundreds of accounts.
     others = _others([todo for todo in todos if not todo.deputy_id or todo.deputy_id in own], by)
-    days = [todo.due_on for todo in todos if todo.due_on and (todo.pk not in others or others[todo.pk])]
-    until = _next_of(days)
-    return sum(day <= until for day in days) if until else 0
+    return sum(todo.pk not in others or bool(others[todo.pk]) for todo in todos)
 
 
 def _others(todos: Iterable[Todo], by: Membership) -> dict[int, list[Person]]:
@@ -90,11 +88,7 @@ def dated_todos(plan: Plan, by: Membership) -> QuerySet[Todo]:
 
 def next_day(rows: Iterable[Awaited]) -> date | None:
     """Return the next due date from today on, or the latest one if everything is overdue."""
-    return _next_of([row.line.todo.due_on for row in rows if row.line.todo.due_on])
-
-
-def _next_of(days: list[date]) -> date | None:
-    today = timezone.localdate()
+    days, today = [row.line.todo.due_on for row in rows if row.line.todo.due_on], timezone.localdate()
     return min((day for day in days if day >= today), default=max(days, default=None))
 
 

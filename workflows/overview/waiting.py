@@ -24,6 +24,7 @@ from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import Participation
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.todos import CARRY_OUT, RULE
+from evaluation.cycle.report.states import ReportState
 from workflows.kinds import PRIVATE
 from workflows.overview.chat_texts import REPORTS, ChatTexts
 from workflows.overview.people import Addressee, Person, addressee_of, assignees_of
@@ -35,7 +36,7 @@ SHOWN = 5  # people named for each kind of to-do; the year's page lists all
 class Waiting:
     """Other people's open to-dos of one kind in one plan.
 
-    `missing` is the number of those to-dos. `of` is the number of reports expected in all, and 0 for other kinds.
+    `missing` is the number of those to-dos. `done` is the number of reports handed in, and None for other kinds.
     """
 
     plan: Plan
@@ -44,7 +45,7 @@ class Waiting:
     awaited: int  # the number of people, including those not shown
     missing: int
     due_on: date | None
-    of: int = 0
+    done: int | None = None
     reminds: bool = False
     deputy_id: int | None = None  # the deputy to whom the first to-do is assigned
     days: tuple[date | None, ...] = ()  # each shown person's deadline; empty if all have `due_on`
@@ -57,7 +58,7 @@ class Waiting:
 
     @property
     def title(self) -> str:
-        return reword(_("Duty reports") if self.of else str(title_of(self.kinds[0])), self.plan.subjects)
+        return reword(_("Duty reports") if self.done is not None else str(title_of(self.kinds[0])), self.plan.subjects)
 
     @property
     def is_rectification(self) -> bool:
@@ -69,20 +70,20 @@ class Waiting:
         return reverse("progress_sheet" if CARRY_OUT.name in self.kinds else "measures_sheet", args=[self.plan.code])
 
     @property
-    def done(self) -> int:
-        return self.of - self.missing
-
-    @property
     def more(self) -> int:
         return self.awaited - len(self.shown)
 
 
-def awaited_by(who: Membership) -> Q:
-    """Return a Q that selects the assessments whose reports `who` is waiting for."""
-    taking_part = Q(participation=Participation.ACTIVE)
+def handed_in_to(who: Membership) -> Q:
+    """Return a Q that selects the assessments whose reports `who` follows, and which are submitted or accepted."""
+    is_in = Q(participation=Participation.ACTIVE, report__state__in=(ReportState.SUBMITTED, ReportState.ACCEPTED))
     if who.role == Role.GROUP_LEADER:
-        return taking_part & Q(group=who.group_id)
-    return taking_part if who.role in SEES_WHOLE_CONGRESS else NOBODY
+        return is_in & Q(group=who.group_id)
+    return is_in if _counts_reports(who) else NOBODY
+
+
+def _counts_reports(who: Membership) -> bool:
+    return who.role == Role.GROUP_LEADER or who.role in SEES_WHOLE_CONGRESS
 
 
 def todos_seen_by(mine: Iterable[Membership], under_way: Iterable[Plan]) -> list[Any]:
@@ -100,7 +101,7 @@ def todos_seen_by(mine: Iterable[Membership], under_way: Iterable[Plan]) -> list
 
 
 def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan]) -> list[Waiting]:
-    """Group other people's to-dos by plan and kind. The plans must be annotated with `asked` and `reminds`."""
+    """Group other people's to-dos by plan and kind. The plans must be annotated with `handed_in` and `reminds`."""
     plans: dict[str, Any] = {period_of(plan): plan for plan in under_way}
     sorts: dict[tuple[str, tuple[str, ...]], list[Todo]] = defaultdict(list)
     for todo in todos:
@@ -115,7 +116,7 @@ def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan
             for person in people[todo.pk]:
                 if person.user_id != who.user_id:
                     awaited.setdefault(person, todo.due_on)
-        of, count = plan.asked if kinds == REPORTS else 0, len(awaited) + others
+        done, count = plan.handed_in if kinds == REPORTS and _counts_reports(who) else None, len(awaited) + others
         if awaited:
             first, shown = of_kind[0], list(awaited)[:SHOWN]
             days = tuple(awaited[person] for person in shown)
@@ -123,7 +124,17 @@ def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan
             text = ChatTexts(who.congress, [plan]).for_group([first]) if plan.reminds else ""
             waiting.append(
                 Waiting(
-                    plan, kinds, shown, count, len(of_kind), first.due_on, of, plan.reminds, first.deputy_id, days, text
+                    plan,
+                    kinds,
+                    shown,
+                    count,
+                    len(of_kind),
+                    first.due_on,
+                    done,
+                    plan.reminds,
+                    first.deputy_id,
+                    days,
+                    text,
                 )
             )
     return waiting

@@ -34,7 +34,6 @@ from evaluation.cycle.rectification.states import DONE, ItemState
 from evaluation.cycle.rectification.todos import FOR_MEASURES, outlasting_the_stage
 from evaluation.cycle.report import todos as report_todos
 from evaluation.cycle.result.raised_counts import number_counted
-from evaluation.cycle.result.todos import GIVE_RESULT, HAND_OVER
 from evaluation.cycle.result.work_deadline import rectification_ends
 from workflows.definitions import flow_of, steps_in, unrecorded
 from workflows.graph import nodes_before
@@ -284,9 +283,8 @@ class Year:
         For feedback this is the next one due. For rectification it is that of the deputy who was told last.
         """
         ends = {step.stage: step.first_due for step in self._dated_steps if self._defined[step.stage].due}
-        if self.rules.feedback_days and Stage.FEEDBACK in self._asked:
-            owed = Todo.objects.filter(period=period_of(self.plan), kind__in=[GIVE_RESULT.name, HAND_OVER.name])
-            ends[Stage.FEEDBACK] = owed.aggregate(day=Min("due_on"))["day"]
+        if self.rules.feedback_days:
+            ends |= {step.stage: step.first_due for step in self._dated_steps if step.stage == Stage.FEEDBACK}
         if self.rules.rectify_within and Stage.RECTIFICATION in self._asked:
             told = self.plan.assessments.filter(result__notified_at__isnull=False).select_related("result")
             last = (

@@ -146,8 +146,8 @@ def test_who_has_nothing_to_do_sees_whom_they_wait_for(
 
 def test_reports_are_counted_for_whoever_waits_for_them(town_plan: Plan, ours: Assessment, people: People) -> None:
     play.hand_in(ours)
-    reports = next(one for one in HomePage(people.insider, [people.insider], localdate()).waiting if one.of)
-    assert (reports.done, reports.of) == (1, 2)
+    reports = next(one for one in HomePage(people.insider, [people.insider], localdate()).waiting if one.done)
+    assert (reports.done, reports.missing) == (1, 1)
     assert [person.name for person in reports.shown] == ["阿依古丽·买买提"]
 
 
@@ -283,7 +283,7 @@ def test_a_leaders_own_report_is_outstanding_like_any_other(people, committed):
     with committed():
         publish(plan=plan, by=people.insider)
     home = HomePage(people.colleague, [people.colleague_as_deputy], localdate())
-    assert [(each.done, each.missing) for each in home.waiting if each.of] == [(0, 2)]
+    assert [(each.done, each.missing) for each in home.waiting if each.done is not None] == [(0, 2)]
 
 
 def test_feedback_that_some_have_had_goes_on_while_others_await_their_meeting(ours: Assessment, people: People) -> None:

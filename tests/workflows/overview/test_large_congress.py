@@ -97,7 +97,7 @@ def test_home_pages_stay_small(people: People, signed_in: Callable[[Membership],
     assert [(len(page.todos) - late, len(page.unlisted)) for page in (some, every)] == [(22, 553), (575, 0)]
     assert some.title == every.title
     (waiting,) = [sort for sort in some.waiting if not sort.is_rectification]
-    assert (len(waiting.shown), waiting.more, waiting.of) == (5, 569, 1147)
+    assert (len(waiting.shown), waiting.more, waiting.done + waiting.missing) == (5, 569, 1147)
     last = plan.assessments.latest("order")
     pages = (browser.get(reverse("list_opinions"), asked) for asked in ({}, {"q": last.mandate.deputy.name}))
     its_entry = f'<li><a href="{reverse("moderate_opinions", args=[last.code])}">'  # the table's rows link there too

@@ -59,7 +59,7 @@ def test_both_sides_see_who_was_reminded_until_it_is_done(town_plan, people, sig
 
 
 @pytest.mark.slow
-def test_the_number_on_the_button_is_the_number_ticked_behind_it(
+def test_the_number_on_the_button_is_the_length_of_the_list_behind_it(
     town_plan: Plan, people: People, signed_in: Callable[[Membership], Client]
 ) -> None:
     browser, year = signed_in(people.insider), reverse("year_of", args=[town_plan.code])
@@ -67,8 +67,10 @@ def test_the_number_on_the_button_is_the_number_ticked_behind_it(
     Todo.objects.update(due_on=timezone.localdate() - timedelta(days=1))
     own = Todo.objects.filter(pk=Todo.objects.earliest("pk").pk)
     own.update(role="organiser", member=None, deputy=None)
-    ticked = browser.get(address).text.count(" checked")
-    assert ticked == Todo.objects.count() - 1 > 0
-    assert f"催办（{ticked}项）" in browser.get(year).text
+    Todo.objects.filter(pk=Todo.objects.latest("pk").pk).update(due_on=timezone.localdate() + timedelta(days=1))
+    Todo.objects.filter(pk=Todo.objects.order_by("pk")[1].pk).update(due_on=timezone.localdate() + timedelta(days=30))
+    listed = len(browser.get(address).context["awaited"])
+    assert listed == Todo.objects.count() - 1 > 1
+    assert f"催办（{listed}项）" in browser.get(year).text
     Todo.objects.update(role="organiser", member=None, deputy=None)
     assert address not in browser.get(year).text, "nobody reminds themselves"

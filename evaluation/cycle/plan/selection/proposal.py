@@ -148,12 +148,20 @@ def years_heard(plan: Plan, served: Mapping[int, Service] | None = None) -> dict
     return years
 
 
-def still_due(plan: Plan) -> list[Mandate]:
-    """Return who has still to report after the plan's year: for the first time in the term, or again by its rule."""
+def still_due(plan: Plan, reader: Membership | None = None) -> list[Mandate]:
+    """Return who has still to report after the plan's year: for the first time in the term, or again by its rule.
+
+    Deputies who report again after a poor result are among them, as far as `reader` may know.
+    """
     rule, reported = rules_of(plan).coverage, years_heard(plan)
-    mandates = eligible(plan).filter(_holds_seat_at(rule.due_level) if rule.due_level else Q())
+    again = reporting_again(plan, reader, year=plan.year + 1)
+    mandates = eligible(plan).filter(Q(_holds_seat_at(rule.due_level)) | Q(deputy__in=again) if rule.due_level else Q())
     counts_from = plan.year + 2 - rule.every_years if rule.every_years and not rule.once_a_term else 0
-    return [mandate for mandate in mandates if not any(year >= counts_from for year in reported[mandate.pk])]
+    return [
+        mandate
+        for mandate in mandates
+        if mandate.deputy_id in again or not any(year >= counts_from for year in reported[mandate.pk])
+    ]
 
 
 def deferred_in(congress_id: int, year: int) -> set[int]:

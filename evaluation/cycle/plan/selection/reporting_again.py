@@ -13,19 +13,19 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import PlanState, Stage
 
 
-def reporting_again(plan: Plan, reader: Membership | None = None) -> set[int]:
-    """Return the IDs of the deputies.
+def reporting_again(plan: Plan, reader: Membership | None = None, *, year: int = 0) -> set[int]:
+    """Return the IDs of the deputies who report again in the plan's year, or in `year` under the same rules.
 
     Last year's plan decides, also after a change of term. This plan does for results that came in a file.
     A result is not given away here before its deputy was told, nor one from a file that `reader` may not see.
     """
-    last_year, seats = plan.year - 1, Mandate.objects.filter(term__congress=plan.congress_id)
+    last_year, seats = (year or plan.year) - 1, Mandate.objects.filter(term__congress=plan.congress_id)
     deputies: set[int] = set()
     if earlier := list(plans_with_the_rule(plan.congress_id).filter(year=last_year)):
         reports = reports_of(seats, None, [last_year])
         deputies.update(*(_told_to_report_again(former, reports) for former in earlier))
     if "report_again" in rules_of(plan).after_poor:
-        deputies.update(_filed_as_poor(plan, reports_of(seats, reader, [last_year])))
+        deputies.update(_filed_as_poor(plan, reports_of(seats, reader, [last_year]), last_year))
     return deputies
 
 
@@ -46,14 +46,14 @@ def years_to_repeat(congress_id: int, years: range) -> set[tuple[int, int]]:
     ordered: set[tuple[int, int]] = set()
     for plan in plans:
         ordered.update((deputy, plan.year) for deputy in _told_to_report_again(plan, reports))
-        ordered.update((deputy, plan.year - 1) for deputy in _filed_as_poor(plan, reports))
+        ordered.update((deputy, plan.year - 1) for deputy in _filed_as_poor(plan, reports, plan.year - 1))
     return ordered
 
 
-def _filed_as_poor(plan: Plan, reports: Sequence[Report]) -> Iterator[int]:
+def _filed_as_poor(plan: Plan, reports: Sequence[Report], year: int) -> Iterator[int]:
     rules = rules_of(plan)
     for report in reports:
-        is_filed = report.origin != Origin.HELD and report.year == plan.year - 1
+        is_filed = report.origin != Origin.HELD and report.year == year
         if is_filed and report.outcome and _is_filed_as_poor(report.outcome, rules):
             yield report.deputy_id
 

@@ -41,7 +41,7 @@ def _open_splits(node: Node) -> tuple[Node, ...]:
     """Return the splits whose branches are not yet joined at this node, the outermost first."""
     for source in _sources(node):
         splits = _open_splits(source)
-        if isinstance(source, flow.Split) or getattr(source, "makes_rounds", False):
+        if isinstance(source, flow.Split):
             splits = (*splits, source)
         return splits[:-1] if isinstance(node, flow.Join) else splits
     return ()

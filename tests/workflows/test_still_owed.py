@@ -114,6 +114,7 @@ def test_a_returned_report_outlasts_the_year_and_goes_into_a_supplement(returned
     report_upward(plan=fresh(plan), by=people.insider)
     assert (fresh(plan).state, asked(plan, "report.")) == ("finished", ["report.revise"])
     assert state_of(plan, "drafting", people) == "late"
+    assert "已退回、尚未通过的报告：唐小溪" in sign_in(people.insider).get(reverse("archive", args=[plan.code])).text
     with pytest.raises(NotUnderWay):
         play.hand_in(plan.assessments.exclude(pk=about.pk).get())
 

@@ -6,7 +6,7 @@ from datetime import date
 from operator import attrgetter
 from typing import NamedTuple
 
-from django.db.models import BooleanField, ExpressionWrapper, F, Q
+from django.db.models import BooleanField, Exists, ExpressionWrapper, F, OuterRef, Q
 from django.urls import reverse
 from django.utils.formats import date_format
 from django.utils.timezone import localdate
@@ -35,7 +35,8 @@ from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.rectification.queries import OUTSTANDING, with_disputes
 from evaluation.cycle.rectification.states import DONE
 from evaluation.cycle.report import todos as report
-from evaluation.cycle.report.queries import owing_revision
+from evaluation.cycle.report.models import DutyReport
+from evaluation.cycle.report.queries import REVISION_OWED
 from evaluation.cycle.report.states import ReportState
 from evaluation.cycle.result import todos as result
 from evaluation.cycle.result.letters import unrated_with_letter
@@ -47,8 +48,8 @@ from evaluation.cycle.result.states import ResultState
 # without these the papers of the year would lack something
 FIRST = (rectification.WORD, report.DRAFT, report.REVIEW, result.GIVE_RESULT, result.ANSWER)
 # prefixes of the to-dos that stay open after sealing. Sealing ends all others, once the clerk has confirmed it
-GOES_ON = ("rectification.", "outcome.talk", "outcome.decide", result.TELL_AGAIN.name)
-REPLIES = {result.ACKNOWLEDGE.name, result.ACKNOWLEDGE_REPLY.name}  # see `still_heard`
+GOES_ON = ("rectification.", "outcome.talk", "outcome.decide")
+REPLIES = {result.ACKNOWLEDGE.name, result.ACKNOWLEDGE_REPLY.name, result.TELL_AGAIN.name}  # see `still_heard`
 OF_PROBLEMS = {kind.name for kind in (rectification.DECIDE, rectification.APPROVE)}
 OF_REPORTS = {kind.name for kind in report.KINDS}
 NAMED = 6
@@ -107,9 +108,10 @@ def _links(page: str, codes: dict[str, str]) -> list[tuple[str, str]]:
 
 def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinished:
     waits = ExpressionWrapper(Q(pk__in=without_result().filter(plan=plan).values("pk")), BooleanField())
-    active = taking_part(plan).values_list("pk", waits, subject_name(), "code")
-    reporting = {pk: name for pk, _waits, name, _code in active}
-    codes = {name: code for _pk, _waits, name, code in active}
+    active = taking_part(plan).values_list("pk", waits, subject_name(), "code", _owes_revision())
+    reporting = {pk: name for pk, _waits, name, _code, _owes in active}
+    codes = {name: code for _pk, _waits, name, code, _owes in active}
+    returned = {pk for pk, *_others, owes in active if owes}
     written = todos_in(period_of(plan)).filter(subject_type="plan.assessment").order_by("subject_id")
     columns = "kind", "subject_id", "expires_on"
     todos = written.values_list(*columns) if stored else map(attrgetter(*columns), wanted(Assessment, reporting))
@@ -121,9 +123,9 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
         if about in closed and about in reporting and kind_name == rectification.DECIDE.name:
             late[reporting[about]] = codes[reporting[about]]
         goes_on = about in closed and kind_name.startswith("rectification.") and kind_name != rectification.WORD.name
-        if about in reporting and not goes_on:
+        is_returned = about in returned and kind_name in OF_REPORTS  # see `still_owed`
+        if about in reporting and not (goes_on or is_returned):
             names[kind_name][reporting[about]] = expires_on
-    returned = _take_returned_reports(names, reporting)
     pages = {
         _line(kind.title, names[kind.name]): _links(kind.page, {name: codes[name] for name in names[kind.name]})
         for kind in FIRST
@@ -158,20 +160,27 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
     too_late = _("%(waiting)s. Read them first: after sealing they can only be referred or set aside.")
     unread = [too_late % {"waiting": line} for line in still_waiting(plan.assessments.all())]
     continuing = [*still_heard(plan), *unread, *_opinions_to_carry(plan), *going_on(plan, reader), *planning, *others]
-    return Unfinished(first, running, returned + continuing + _left_undecided(plan), pages)
+    return Unfinished(first, running, still_owed(plan) + continuing + _left_undecided(plan), pages)
 
 
-def _take_returned_reports(names: dict[str, dict[str, date | None]], reporting: dict[int, str]) -> list[str]:
-    """Remove the reports that were returned from `names`, as sealing does not wait for them. Return their line."""
-    kinds = OF_REPORTS & names.keys()
-    owing = {reporting[about] for about in owing_revision(reporting)} if kinds else set()
-    asked = {name for kind in kinds for name in names[kind] if name in owing}
-    for kind in kinds:
-        names[kind] = {name: day for name, day in names[kind].items() if name not in owing}
-        if not names[kind]:
-            del names[kind]
-    people = dict.fromkeys(name for name in reporting.values() if name in asked)
-    return [_line(_("Reports that were returned, and are not yet accepted"), people)] if people else []
+def _owes_revision() -> Exists:
+    return Exists(DutyReport.objects.filter(REVISION_OWED, assessment=OuterRef("pk")))
+
+
+def still_owed(plan: Plan) -> list[str]:
+    """Return a line for the returned reports and one for the corrected results that are open. Sealing ends neither."""
+    own = todos_in(period_of(plan)).filter(subject_type="plan.assessment", subject_id=OuterRef("pk"))
+    is_returned = _owes_revision() & Exists(own.filter(kind__in=OF_REPORTS))
+    is_corrected = Exists(own.filter(kind=result.TELL_AGAIN.name))
+    rows = taking_part(plan).order_by("order", "pk").values_list(subject_name(), is_returned, is_corrected)
+    lists = (
+        (
+            _("Reports that were returned, and are not yet accepted"),
+            [name for name, returned, _corrected in rows if returned],
+        ),
+        (result.TELL_AGAIN.title, [name for name, _returned, corrected in rows if corrected]),
+    )
+    return [_line(what, dict.fromkeys(names)) for what, names in lists if names]
 
 
 def _left_undecided(plan: Plan) -> list[str]:

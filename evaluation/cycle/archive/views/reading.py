@@ -42,7 +42,7 @@ from evaluation.cycle.archive.queries import (
 from evaluation.cycle.archive.readers import holds_own_returned
 from evaluation.cycle.archive.tables import ArchivesTable, RetentionTable
 from evaluation.cycle.archive.transitions import FILE_PAPER, REPORT, SEAL
-from evaluation.cycle.archive.unfinished import going_on, still_heard, unfinished
+from evaluation.cycle.archive.unfinished import going_on, still_heard, still_owed, unfinished
 from evaluation.cycle.archive.views.papers import readable_copies
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Plan
@@ -92,7 +92,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "stale": stale_record(upward),
         "supplements": supplements_of(plan).select_related("bundle", "sealed_by__user") if bundles else (),
         "pending": [paper for paper in pending if paper.file_name.endswith((".docx", ".xlsx"))],
-        "going_on": [*still_heard(plan), *going_on(plan, request.membership)] if bundles else (),
+        "going_on": [*still_owed(plan), *still_heard(plan), *going_on(plan, request.membership)] if bundles else (),
         "unsealed_meetings": unsealed_meetings(plan),
         "outdated": readable_copies(request.membership, outdated_among(plan)) if organises else (),
         "job": job,

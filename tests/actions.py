@@ -9,12 +9,14 @@ from importlib import import_module
 STEPS = {
     "expect_again",
     "file_rectification",
+    "file_second_report",
     "follow_agenda",
     "mark_attendance",
     "renew_vote",
     "seat_newcomer",
     "store_paper",
     "supplement_rectification",
+    "supplement_second_report",
     "take_back_vote",
 }
 # These need arguments that the sweeps do not make up. The tests of their pages try them.

@@ -104,8 +104,12 @@ def commended(scope: Scope) -> bool:
 
 
 def sealed(scope: Scope) -> bool:
-    """Return whether the plan has a sealed bundle. A repeated rating also counts as sealed if its review is."""
-    whose = [scope.plan.pk, scope.plan.copied_from_id] if scope.plan.rates_again else [scope.plan.pk]
+    """Return whether the plan has a sealed bundle. A repeated rating also counts as sealed if its review is.
+
+    A second report goes on after its year is sealed.
+    """
+    is_of_review = scope.plan.rates_again and not scope.plan.is_second_report
+    whose = [scope.plan.pk, scope.plan.copied_from_id] if is_of_review else [scope.plan.pk]
     return Bundle.objects.filter(plan__in=whose).exists()
 
 

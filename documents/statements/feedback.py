@@ -112,15 +112,19 @@ def _listed(said: tuple[str, ...]) -> str:
     return re.sub(r"(?<=[！？!?…])[。；]$", "", lines, flags=re.MULTILINE)
 
 
-def after_poor_words(words: Words, *, of_deputy: bool) -> dict[str, str]:
-    """By the keys of a plan's rule."""
+def after_poor_words(words: Words, *, of_deputy: bool, months: int) -> dict[str, str]:
+    """By the keys of a plan's rule. `months`: within which a second report is due."""
     again = "于次年再次述职" if of_deputy else "整改后再次接受测评"
-    return {"talk": f"应对{words.you}进行约谈", "report_again": f"请{words.you}{again}"}
+    return {
+        "talk": f"应对{words.you}进行约谈",
+        "second_report": f"请{words.you}于会后{months}个月内重新述职",
+        "report_again": f"请{words.you}{again}",
+    }
 
 
-def consequences(shared: Round, provided: Collection[str]) -> str:
+def consequences(shared: Round, provided: Collection[str], months: int) -> str:
     """What the plan provides for after a poor result."""
-    known = after_poor_words(shared.words, of_deputy=shared.about_deputies)
+    known = after_poor_words(shared.words, of_deputy=shared.about_deputies, months=months)
     follows = "，".join(clause for key, clause in known.items() if key in provided)
     return f"按照实施方案，{follows}。" if follows else ""
 

@@ -10,7 +10,7 @@ from django.test import Client
 
 from tests.menus import lines_in
 from tests.simulation.missing_stages import none_on_the_plans_pages
-from tests.simulation.model import ILLNESS, VOTERS_OWN_WORDS
+from tests.simulation.model import ILLNESS, SECOND_MEETING, VOTERS_OWN_WORDS
 from tests.simulation.page import excel_rows, expect, route_of, word_text, words_of
 
 SHARING_A_LINE = {
@@ -49,6 +49,8 @@ def at_the_years_end(desk):
         expect(desk.office.may_be_over(stage), f"the year ends though nobody was asked to finish {stage}")
     lost = [remark.text for turn in desk.year.active for remark in turn.brought]
     expect(not lost, "opinions about a deferred deputy do not come up in the next year", repr(lost))
+    owing = [turn.deputy for turn in desk.year.rated if desk.office.owes_second_report(turn)]
+    expect(not owing, "nobody is asked for a second report", repr(owing))
     _coverage(desk, page)
     _report_upward(desk, page)
     if desk.story.feedback == "yes":
@@ -248,6 +250,9 @@ def nothing_private_on(desk, person, page):
             if any(not turn.takes_part for turn in others) and desk.year.turn_of(deputy) in desk.year.active
             else []
         )
+    again = [turn.deputy for turn in desk.office.years[0].turns if turn.second_votes] if desk.office.years else []
+    if deputy and not deputy.leads and again and deputy not in again:
+        secrets.append(SECOND_MEETING)
     _no_secret_in(page.response.text, page.route, secrets)
 
 

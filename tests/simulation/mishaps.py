@@ -7,6 +7,7 @@ from django.db import transaction
 from django.test import Client
 
 from evaluation.outcomes.succession.actions.seats import change_term
+from tests.simulation import second_report
 from tests.simulation.answers import note
 from tests.simulation.model import ILLNESS, VOTERS_OWN_WORDS
 from tests.simulation.page import Page, expect, words_of
@@ -40,7 +41,7 @@ def before_a_form(desk, person, page):
         return desk.save(person, person.opens(address))
     if page.route == "report_upward" and desk.story.rectification == "no" and desk.once("problems"):
         _try_to_list_a_problem(desk, desk.year.rated[0])
-    return None
+    return second_report.hold(desk, page) if page.route == "second_report" else None
 
 
 def _has_remarks_to_enter(desk):

@@ -16,6 +16,7 @@ TROUBLES = ("路灯坏了", "水渠堵了", "垃圾没人清", "道路有坑", "
 # only the office may read these
 VOTERS_OWN_WORDS = "我是吕小宝的奶奶"
 ILLNESS = "因胆结石住院"
+SECOND_MEETING = "重新述职评议会"  # only those who may read the first result know of it
 MOST_POINTS = 50  # for each of two criteria
 
 
@@ -64,6 +65,7 @@ class Turn:
     votes: tuple[int, ...] | None = None  # as typed: by grade, or the points of each criterion
     is_told: bool = False
     has_letter: bool = False
+    second_votes: tuple[int, ...] | None = None  # at a second report
     remarks: list[Remark] = field(default_factory=list)
     brought: list[Remark] = field(default_factory=list)  # from the year of a deferral, until the office has read them
 
@@ -250,6 +252,10 @@ class Office:
     def did_poorly(self, deputy):
         turn = self.years[0].turn_of(deputy)
         return bool(turn and turn.votes and self.scale and 2 * turn.votes[-1] > self.story.voters)
+
+    def owes_second_report(self, turn):
+        is_poor = self.is_first_year and self.did_poorly(turn.deputy)
+        return self.story.after_poor == "second_report" and is_poor and turn.is_told and turn.second_votes is None
 
     def must_be_proposed(self, deputy):
         """Return True or False, or None where the scheme leaves the choice to the office."""

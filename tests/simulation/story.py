@@ -84,6 +84,7 @@ ROADS = {
         "nothing": "",
         "talk": "A poor result is followed by a talk.",
         "report_again": "After a poor result the deputy reports again.",
+        "second_report": "After a poor result the deputy reports again within six months.",
     },
     "commends": {"no": "", "yes": "Outstanding deputies are chosen."},
     "other_level": {

@@ -32,6 +32,7 @@ FOUND = {  # stories of faults that drawn offices have met
     "the only problem is about somebody who resigns": "opinions=poster,rectification=yes,resignation=before_meeting,"
     "reviewed_by=person,peers_review=yes,accounts=yes,ballot=score,deputies=6,voters=6,luck=98",
     "a feedback is taken back": "objections=five_days,start=late,slip=feedback_taken_back",
+    "a second report is poor too": "after_poor=second_report,accounts=yes,luck=1",
 }
 FIXED = {"a town on paper": TOWN, **FOUND}
 pytestmark = pytest.mark.once

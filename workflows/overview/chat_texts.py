@@ -71,6 +71,8 @@ class ChatTexts:
 
     def _task_of(self, period: str, kind: str) -> str:
         plan, (_kind, stage) = self._plans.get(period), kinds().get(kind, (None, None))
+        if plan and plan.is_second_report:  # any task of it would reveal a poor result
+            return "办理系统中的待办事项"
         with in_chinese(), speaking_of(plan.subjects if plan else SubjectKind.DEPUTY):
             if stage in _AFTER_THE_VOTE and kind not in _ASKED_OF_ALL:
                 return f"办理“{stage_title(stage)}”环节的待办事项"

@@ -18,7 +18,7 @@ from evaluation.base.core.transitions import through
 from evaluation.base.roster.lower_offices import WORKS_HERE
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.states import Level, Role
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import SECOND_REPORTS, Assessment
 from evaluation.cycle.plan.queries import plans_seen_by
 from evaluation.cycle.plan.stages import stage_title
 from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR, Participation, PlanState, Process, SubjectKind
@@ -27,7 +27,7 @@ from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import standings
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import public_results
-from workflows.kinds import kinds
+from workflows.kinds import PRIVATE, kinds
 
 ABOVE = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM})
 
@@ -97,7 +97,7 @@ def _in_year(rows: QuerySet[Any], plan: str) -> Combinable:
     `plan` is the lookup path from a row to its plan.
     """
     of_year = {"year": OuterRef("plan__year"), "subjects": SubjectKind.DEPUTY, "state__in": IN_FORCE}
-    return number_of(rows.filter(through(plan, Q(**of_year))), f"{plan}__congress")
+    return number_of(rows.filter(through(plan, Q(**of_year) & ~SECOND_REPORTS)), f"{plan}__congress")
 
 
 def _deputies(*conditions: Q) -> Combinable:
@@ -106,6 +106,7 @@ def _deputies(*conditions: Q) -> Combinable:
 
 def _progress() -> dict[str, Combinable]:
     waiting = Todo.objects.filter(period=Concat(Text("plan:"), Cast(OuterRef("plan__pk"), CharField())))
+    waiting = waiting.exclude(kind__in=PRIVATE)
     return {
         "deputies": _deputies(),
         "accepted": _deputies(Q(report__state="accepted")),

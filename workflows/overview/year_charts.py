@@ -117,7 +117,7 @@ class YearCharts:
     @cached_property
     def years(self) -> Chart | None:
         """Return the chart of grades over the last three years, or None if fewer than two years have grades."""
-        seen = results.visible_to(self.reader).exclude(grade="")
+        seen = results.visible_to(self.reader).exclude(grade="").filter(assessment__repeats=None)
         years = (self.plan.year - YEARS + 1, self.plan.year)
         seen = seen.filter(assessment__plan__congress=self.plan.congress_id, assessment__plan__year__range=years)
         counted: dict[str, Counter[str]] = defaultdict(Counter)

@@ -8,15 +8,16 @@ from itertools import chain
 
 from django.db.models import QuerySet
 
-from documents.facts import IssuingNotice, Paper
+from documents.facts import KINDS, IssuingNotice, Paper
 from documents.speaking import speaking_of
 from documents.statements.count import day_words
 from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.cycle.archive.filing.dating import as_delivered
 from evaluation.cycle.archive.filing.sections import with_typed_sections
-from evaluation.cycle.archive.filing.use import DELIVERED
+from evaluation.cycle.archive.filing.use import ABOUT_A_RESULT, DELIVERED
 from evaluation.cycle.archive.papers.comment_outline import comment_outline
 from evaluation.cycle.archive.papers.year import presidium_report, published_results, result_bulletin
+from evaluation.cycle.archive.queries import further_ratings_of
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.proceedings.course import has_leaders_turn
 from evaluation.cycle.meeting.recorded import AS_RECORDED
@@ -32,6 +33,7 @@ from evaluation.cycle.plan.papers.registry import (
     meeting_papers,
     plan_papers,
 )
+from evaluation.cycle.plan.selection.proposal import heard_on
 from evaluation.cycle.plan.states import Participation, PlanState, Stage
 
 
@@ -51,6 +53,24 @@ def bulletin(plan: Plan) -> Iterator[Entry]:
 def for_the_leader(meeting: Meeting) -> Iterator[Offer]:
     if meeting.plan.is_about_deputies and not meeting.adds_to_id and has_leaders_turn(meeting):
         yield Offer("comment_outline", partial(comment_outline, meeting))
+
+
+@plan_papers.register(order=61)
+def further_ratings(plan: Plan) -> Iterator[Entry]:
+    """Yield the papers of further ratings and second reports. They are filed with the plan, so its archive is whole."""
+    for again in further_ratings_of(plan):
+        yield from of_further_rating(again)
+
+
+def of_further_rating(again: Plan) -> Iterator[Entry]:
+    """Yield the letters about its results and the papers of its meetings."""
+    for assessment in deputies_of(again):
+        for entry in of_deputy(assessment):
+            if entry.kind in ABOUT_A_RESULT:
+                day = day_words(heard_on(again))
+                yield replace(entry, about=f"{entry.about}，{day}", occasion=day)
+    for meeting in meetings_of(again):
+        yield from (entry for entry in of_meeting(meeting) if KINDS[entry.kind].filed)
 
 
 def upward_report(plan: Plan) -> Iterator[Entry]:

@@ -15,6 +15,7 @@ from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import plans
 from evaluation.cycle.plan.stages import flow_has
 from evaluation.cycle.plan.states import Delivery, Participation, PlanState, Stage
+from evaluation.cycle.result.follow_up.queries import OF_SECOND_REPORT
 from evaluation.cycle.result.queries import own_untold
 
 READERS = (Role.ORGANISER, Role.PRESIDIUM)
@@ -50,7 +51,8 @@ def holding_own_untold(by: Membership) -> QuerySet[Plan]:
     """The plans whose papers give away a result that this person has not been told. A county's report sums its year."""
     own = own_untold(by).filter(assessment__plan__congress=by.congress_id)
     summing = Q(state=PlanState.SENT_DOWN, year__in=own.values("assessment__plan__year"))
-    return Plan.objects.filter(Q(pk__in=own.values("assessment__plan")) | summing)
+    filing = Q(pk__in=own.filter(OF_SECOND_REPORT).values("assessment__plan__copied_from"))
+    return Plan.objects.filter(Q(pk__in=own.values("assessment__plan")) | summing | filing)
 
 
 def bundles() -> QuerySet[Bundle]:
@@ -92,6 +94,11 @@ def without_result() -> QuerySet[Assessment]:
 def is_sealed(plan: Plan) -> bool:
     """A plan that was sent down keeps its state, by which the sum of the returns knows it."""
     return plan.state in SEALED or (plan.state == PlanState.SENT_DOWN and plan.bundles.exists())
+
+
+def further_ratings_of(plan: Plan) -> list[Plan]:
+    """Return the single meetings whose papers are filed with this plan: further ratings, or second reports."""
+    return [] if plan.is_single_meeting else list(plan.copies.single_meetings().exclude(state=PlanState.CANCELLED))
 
 
 def open_further_ratings(plan: Plan) -> list[Plan]:

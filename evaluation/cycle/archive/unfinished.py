@@ -48,7 +48,7 @@ from evaluation.cycle.result.states import ResultState
 # without these the papers of the year would lack something
 FIRST = (rectification.WORD, report.DRAFT, report.REVIEW, result.GIVE_RESULT, result.ANSWER)
 # prefixes of the to-dos that stay open after sealing. Sealing ends all others, once the clerk has confirmed it
-GOES_ON = ("rectification.", "outcome.talk", "outcome.decide")
+GOES_ON = ("rectification.", "outcome.talk", "outcome.decide", "outcome.second_report")
 REPLIES = {result.ACKNOWLEDGE.name, result.ACKNOWLEDGE_REPLY.name, result.TELL_AGAIN.name}  # see `still_heard`
 OF_PROBLEMS = {kind.name for kind in (rectification.DECIDE, rectification.APPROVE)}
 OF_REPORTS = {kind.name for kind in report.KINDS}

@@ -32,7 +32,7 @@ from evaluation.cycle.meeting.requirements.quorum import fewest_by_law, fewest_b
 from evaluation.cycle.meeting.states import ClockState, MeetingState, Presence, VotingBy
 from evaluation.cycle.meeting.steps import Step, shortened, steps_of
 from evaluation.cycle.meeting.tellers import open_to_teller
-from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.models import SECOND_REPORTS, Assessment, Plan
 from evaluation.cycle.plan.on_paper import has_reports_on_paper
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.states import Delivery, Participation
@@ -54,12 +54,15 @@ def visible_to(member: Membership, *, practice: bool = False) -> QuerySet[Meetin
     """
     every = Meeting.with_practice if practice else Meeting.objects
     meetings = every.filter(plan__congress_id=member.congress_id).select_related("plan__congress", "group")
+    is_usual = ~Q(plan__in=Plan.objects.filter(SECOND_REPORTS, congress=member.congress_id))
+    if member.role == Role.ADMINISTRATOR:  # a second report tells of a result, which this role does not read
+        return meetings.filter(is_usual)
     if member.role in WHOLE_CONGRESS:
         return meetings
     if member.role == Role.TELLER:
         return meetings.filter(open_to_teller(member))
     if member.role == Role.GROUP_LEADER:
-        return meetings.filter(Q(group_id=member.group_id) | Q(group=None))
+        return meetings.filter(Q(group_id=member.group_id) | Q(is_usual, group=None))
     if member.role == Role.DEPUTY:
         return meetings.filter(deputies__assessment__mandate__deputy_id=member.deputy_id or 0).distinct()
     return meetings.none()

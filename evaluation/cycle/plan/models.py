@@ -13,6 +13,9 @@ from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.states import NO_YEAR, Delivery, Participation, PlanState, Process, Stage, SubjectKind
 from evaluation.cycle.plan.subjects import KINDS, Subject
 
+# Selects the plans of second reports; see `Plan.is_second_report`.
+SECOND_REPORTS = Q(process=Process.MEETING, subjects=SubjectKind.DEPUTY, copied_from__isnull=False)
+
 
 class PlanQuerySet(models.QuerySet["Plan"]):
     def years(self) -> PlanQuerySet:
@@ -74,8 +77,13 @@ class Plan(models.Model):
 
     @property
     def rates_again(self) -> bool:
-        """Return whether this plan is a further rating of the review in `copied_from`."""
+        """Return whether this plan is a further rating of the review, or of the year, in `copied_from`."""
         return self.is_single_meeting and self.copied_from_id is not None
+
+    @property
+    def is_second_report(self) -> bool:
+        """Return whether deputies report again here after a poor result. It belongs to the year in `copied_from`."""
+        return self.rates_again and self.is_about_deputies
 
     @property
     def is_year(self) -> bool:
@@ -254,7 +262,7 @@ class Assessment(models.Model):
     department = models.ForeignKey(
         Department, models.PROTECT, null=True, blank=True, related_name="assessments", db_index=False
     )
-    # In a further rating: this subject's first assessment, in the review.
+    # In a further rating: this subject's first assessment, in the review or the year.
     repeats = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="repeated", db_index=False)
     group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="assessments")
     order = models.PositiveSmallIntegerField(_("order"), default=0)
@@ -272,8 +280,8 @@ class Assessment(models.Model):
     reviewer = models.ForeignKey(
         Membership, models.PROTECT, null=True, blank=True, related_name="reviews", verbose_name=_("reviewer")
     )
-    # The plan's year, which a constraint uses to allow one report a year. It is null in a draft or cancelled plan, and
-    # for a deputy who has left the plan.
+    # The plan's year, which a constraint uses to allow one report a year. It is null in a draft or cancelled plan, in a
+    # second report, and for a deputy who has left the plan.
     reports_in = models.PositiveSmallIntegerField(null=True, blank=True, editable=False)
     made_at = models.DateTimeField(auto_now_add=True)
 

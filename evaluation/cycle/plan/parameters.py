@@ -326,8 +326,20 @@ class Rules:
         Kind.SOME_OF,
         Section.AFTER,
         _("What follows a poor result"),
-        choices={"talk": _("A talk with the deputy"), "report_again": _("A new report next year")},
+        choices={
+            "talk": _("A talk with the deputy"),
+            "second_report": _("A second report within some months"),
+            "report_again": _("A new report next year"),
+        },
         default=[],
+    )
+    second_report_months: int = rule(
+        Kind.NUMBER,
+        Section.AFTER,
+        _("Months allowed for a second report"),
+        _("Counted from the meeting. Applies only if a second report follows a poor result."),
+        default=6,
+        optional=True,
     )
     reviewed_by: Literal["office", "group_leader", "person"] = rule(
         Kind.ONE_OF,

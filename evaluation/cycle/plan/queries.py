@@ -14,7 +14,7 @@ from evaluation.base.roster.models import Congress, Membership, Term
 from evaluation.base.roster.relations import while_in_office
 from evaluation.base.roster.seats.terms import term_of_year
 from evaluation.base.roster.states import Role
-from evaluation.cycle.plan.models import Approval, Assessment, Closing, Plan, ScheduleEntry, SchemeText
+from evaluation.cycle.plan.models import SECOND_REPORTS, Approval, Assessment, Closing, Plan, ScheduleEntry, SchemeText
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.parties import city_is_county
 from evaluation.cycle.plan.schemes.from_text import scheme_in
@@ -41,6 +41,22 @@ def plans_seen_by(who: Membership) -> QuerySet[Plan]:
     Drafts are for those who draw them up. The office and the presidium also see subordinates' published plans.
     A former deputy keeps the plans under which they reported.
     """
+    return _plans_of_role(who).filter(~SECOND_REPORTS | knows_of_second_report(who))
+
+
+def knows_of_second_report(who: Membership) -> Q:
+    """Select, among plans, the second reports of which `who` may know: each of them tells of a poor result.
+
+    They are the readers of a result that is told in private.
+    """
+    if who.role in {Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM}:
+        return Q(congress=who.congress_id)
+    if who.role in {Role.GROUP_LEADER, Role.DEPUTY}:
+        return Q(Exists(Assessment.objects.filter(own_part(who), plan=OuterRef("pk"))))
+    return Q(pk__in=[])
+
+
+def _plans_of_role(who: Membership) -> QuerySet[Plan]:
     own, published = Q(congress_id=who.congress_id), ~Q(state=PlanState.DRAFT)
     if who.role in OVERSEEING:
         return plans().filter(own | Q(congress__parent_id=who.congress_id) & published)

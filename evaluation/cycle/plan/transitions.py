@@ -142,7 +142,9 @@ JOIN_YEAR = planning(
     "plan.join_year",
     within={RUNNING, SEALED, FINISHED},
     not_now=NotUnderWay,
-    needs=[Condition(Q(process=Process.MEETING, subjects=SubjectKind.DEPUTY, part_of=None), CannotJoin)],
+    needs=[
+        Condition(Q(process=Process.MEETING, subjects=SubjectKind.DEPUTY, part_of=None, copied_from=None), CannotJoin)
+    ],
     back=Undo("plan.leave_year"),
 )
 LEAVE_YEAR = planning(

@@ -26,6 +26,7 @@ Schedule = Mapping[str, tuple[date, date]]
 LONGEST_GRADE = 20
 LONGEST_ITEM = 200
 MOST_GROUPS, LONGEST_GROUP = 20, 20
+MOST_MONTHS = 12  # until a second report
 
 
 def possible_stages(rules: Rules, process: str = Process.CYCLE) -> set[str]:
@@ -125,6 +126,8 @@ def _other_errors(rules: Rules) -> list[str]:
         errors.append(_("Shorten what those who vote are called to %(most)s characters.") % {"most": LONGEST_GROUP})
     if rules.report_to == "named" and not rules.report_to_name:
         errors.append(_("Enter the name of the body to report to."))
+    if "second_report" in rules.after_poor and not 1 <= rules.second_report_months <= MOST_MONTHS:
+        errors.append(_("Allow 1 to %(most)s months for a second report.") % {"most": MOST_MONTHS})
     errors += _threshold(_("Votes that make a result poor"), rules.poor_votes)
     if isinstance(rules.poor_votes, PassMark):
         if not rules.poor_votes.met(1, 1):

@@ -57,10 +57,13 @@ def _read(rows: QuerySet[Any], reader: Membership | None) -> Iterator[Report]:
         first_heard_at=Coalesce(Subquery(meetings.order_by("meeting__starts_at")[:1]), "result__made_at"),
         readable_id=_readable_result(reader) if reader else F("result"),
     )
-    columns = "code", "plan", "mandate", *(f"result__{name}" for name in _OF_RESULT)
+    columns = "code", "plan", "mandate", "repeats", *(f"result__{name}" for name in _OF_RESULT)
     reported = list(rows.select_related("result__tally").only(*columns))
     votes = _votes_of([about.readable_id for about in reported if about.readable_id])
+    readable = {about.pk for about in reported if about.readable_id}
     for about in reported:
+        if about.repeats_id and about.repeats_id not in readable:  # a second report tells that the first was poor
+            continue
         result = getattr(about, "result", None)
         yield Report(
             origin=Origin.HELD,
@@ -71,6 +74,7 @@ def _read(rows: QuerySet[Any], reader: Membership | None) -> Iterator[Report]:
             day=day_of(about.heard_at),
             first_day=day_of(about.first_heard_at),
             is_rated=result is not None,
+            is_second=about.repeats_id is not None,
             outcome=_outcome(result, tuple(votes[result.pk])) if result and about.readable_id else None,
         )
 

@@ -113,6 +113,8 @@ class Result(models.Model):
     correction_waiver = models.CharField(max_length=200, blank=True, default="", db_default="")  # the reason
     acknowledged_at = models.DateTimeField(null=True, blank=True)
     feedback_text = models.TextField(blank=True)  # 评议意见 in the feedback letter
+    # why the office does without the second report that the plan provides for
+    second_report_waiver = models.TextField(blank=True, default="", db_default="")
     publication = models.ForeignKey(Publication, models.PROTECT, null=True, blank=True, related_name="results")
 
     class Meta:

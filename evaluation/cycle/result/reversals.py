@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.base.core.undoing.reversals import Reversal, register
 from evaluation.cycle.result import taking_back
 from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.second_report.actions import take_back_waiver
 from evaluation.cycle.result.telling.actions import reopen_corrected_result, take_back_handover
 
 
@@ -50,6 +51,13 @@ register(
         reopen_corrected_result,
         _("Mark the corrected result as not yet given"),
         _("It returns to the office's to-dos. A supplement that was sealed for it stays."),
+        page=_page,
+        about=_name,
+    ),
+    Reversal(
+        take_back_waiver,
+        _("Ask for the second report again"),
+        _("The reason for doing without it is deleted, and the to-do returns."),
         page=_page,
         about=_name,
     ),

@@ -2,6 +2,7 @@ from django.urls import path
 
 from evaluation.cycle.result.follow_up import views as follow_up
 from evaluation.cycle.result.raised.views import opinion_sheet
+from evaluation.cycle.result.second_report import views as second_report
 from evaluation.cycle.result.telling import views as telling
 from evaluation.cycle.result.views import decisions, hall_count, joint_file, one_result, results, tally
 
@@ -29,6 +30,8 @@ urlpatterns = [
     path("results/<slug:code>/talks/", follow_up.talks, name="talks"),
     path("results/<slug:code>/talks/<int:number>/correct/", follow_up.correct_talk, name="correct_talk"),
     path("results/<slug:code>/talks/<int:number>/delete/", follow_up.delete_talk, name="delete_talk"),
+    path("results/<slug:code>/second-report/", second_report.second_report, name="second_report"),
+    path("results/<slug:code>/second-report/waive/", second_report.waive_second_report, name="waive_second_report"),
     path(
         "results/publish/<slug:code>/<int:number>/take-back/",
         follow_up.take_back_publication,

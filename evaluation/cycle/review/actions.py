@@ -1,7 +1,6 @@
 """Starting a review, recording its steps, and setting up a further rating."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import date, datetime
 from typing import Any
 
@@ -18,30 +17,24 @@ from evaluation.base.core.transitions import Facts, Logged, action, allowed
 from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.meeting.actions.attendees import fill_attendees, invite_attendees
-from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
-from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.states import VotingBy
 from evaluation.cycle.opinion.actions.collecting import close_collection, reopen_collection
 from evaluation.cycle.opinion.queries import not_closed
 from evaluation.cycle.opinion.transitions import REOPEN
 from evaluation.cycle.plan.actions.bare_names import TypedName
-from evaluation.cycle.plan.actions.choosing import choose_subjects, list_subjects
+from evaluation.cycle.plan.actions.choosing import choose_subjects
 from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.actions.editing import edit_plan
-from evaluation.cycle.plan.actions.publishing import publish_plan
-from evaluation.cycle.plan.actions.single_meetings import create_meeting_plan
 from evaluation.cycle.plan.errors import UnknownScheme
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.days import day_of
 from evaluation.cycle.plan.papers.facts import vocabulary_of
-from evaluation.cycle.plan.queries import assessments, rules_of
+from evaluation.cycle.plan.queries import assessments
 from evaluation.cycle.plan.schemes.shipped import Preset, review_presets
 from evaluation.cycle.plan.states import PlanState, Process
 from evaluation.cycle.plan.wording import default_title
+from evaluation.cycle.result.further_rating import set_up_further_rating
 from evaluation.cycle.result.grading.poor_results import told_result
-from evaluation.cycle.result.queries import meeting_of
 from evaluation.cycle.review.errors import (
     BeforeTheResult,
     NotAfterLastRating,
@@ -174,29 +167,9 @@ def rate_again(
     if any(day <= held for held in meeting_days([ratings.last for ratings in failed]).values()):
         raise NotAfterLastRating
     RecordedStep.objects.filter(assessment__in=chosen, step=Step.WAIVER).delete()
-    title = _title(plan, failed)
-    again = create_meeting_plan(congress=plan.congress, title=title, day=day, subjects=plan.subjects, by=by)
-    again.parameters, again.copied_from = plan.parameters | {"approved_by": again.parameters["approved_by"]}, plan
-    again.parameters |= _without_places(plan, len(chosen))
-    again.save(update_fields=["parameters", "copied_from"])
-    listed = list_subjects(again, [TypedName(about.name, about.post) for about in chosen])
-    for about, first in zip(listed, chosen, strict=True):
-        about.repeats = first
-    Assessment.objects.bulk_update(listed, ["repeats"])
-    again = publish_plan(plan=again, by=by)
-    meeting = create_meeting(plan=again, title=title, place=place, starts_at=starts_at, by=by, **details)
-    set_agenda(meeting=meeting, assessments=listed, by=by)
-    _invite(meeting, failed[0].last, by)
-    return meeting
-
-
-def _without_places(plan: Plan, subjects: int) -> dict[str, Any]:
-    """First and last places compare all subjects, so they say nothing among the few who are rated again."""
-    spec = rules_of(plan).ballot
-    if spec.is_plain or spec.kind == "choose":
-        return {}
-    spec = replace(spec, seats=0, last=0, choices=0, void_all_same=spec.void_all_same and subjects > 1)
-    return {"ballot": plan.parameters["ballot"] | {"value": spec.as_json()}}
+    return set_up_further_rating(
+        chosen, last=failed[0].last, title=_title(plan, failed), starts_at=starts_at, place=place, by=by, **details
+    )
 
 
 def _title(plan: Plan, failed: Sequence[Ratings]) -> str:
@@ -204,18 +177,3 @@ def _title(plan: Plan, failed: Sequence[Ratings]) -> str:
     which = f"第{chinese_number(numbers.pop())}次" if len(numbers) == 1 else "再次"
     meeting = reword("测评会", vocabulary_of(plan))
     return f"{plan.title.removesuffix('实施方案')[: LONGEST_TITLE - 10]}{which}{meeting}"
-
-
-def _invite(meeting: Meeting, last: Assessment, by: Membership) -> None:
-    """Today's members; without a roster those of the last time, by name or else by number."""
-    before = meeting_of(last)
-    fill_attendees(meeting=meeting, by=by)
-    meeting.voting_by = before.voting_by if before else ""
-    if not meeting.attendees.filter(votes=True).exists():
-        voters = list(before.attendees.filter(votes=True)) if before else []
-        people = [Invitee(person.name, person.title, votes=True) for person in voters]
-        if people:
-            invite_attendees(meeting=meeting, people=people, by=by)
-        else:
-            meeting.voting_by, meeting.voters_expected = VotingBy.PAPER, last.result.due
-    meeting.save(update_fields=["voting_by", "voters_expected"])

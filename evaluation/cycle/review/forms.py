@@ -1,5 +1,4 @@
 from collections.abc import Sequence
-from datetime import date, datetime, time
 from typing import Any
 
 from django import forms
@@ -8,11 +7,11 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from documents.forms.fields import DayField, ReasonField, TimeOfDayField
+from documents.forms.fields import DayField, ReasonField
 from documents.forms.limits import LongTextField
 from documents.speaking import plain_language
 from evaluation.base.core.forms.doubts import question
-from evaluation.cycle.meeting.forms.meeting import DetailFields
+from evaluation.cycle.meeting.forms.further import FurtherMeetingFields, plausible_day
 from evaluation.cycle.plan.actions.bare_names import TypedName
 from evaluation.cycle.plan.forms.subjects import checked_subjects, name_doubts
 from evaluation.cycle.plan.models import Assessment
@@ -22,13 +21,6 @@ from evaluation.cycle.result.raised.doubts import doubts_about_unread
 from evaluation.cycle.review.actions import LONGEST_PEOPLE, LONGEST_TEXT, LONGEST_TITLE
 from evaluation.cycle.review.doubts import doubts_about_delivery, doubts_about_rating_again
 from evaluation.cycle.review.states import WITH_TEXT, Step
-
-YEARS = range(2000, 2101)
-
-
-def _plausible(day: date) -> None:
-    if day.year not in YEARS:
-        raise forms.ValidationError(_("Check the year of this date."))
 
 
 class StartForm(forms.Form):
@@ -43,7 +35,7 @@ class StartForm(forms.Form):
     meeting_on = DayField(
         label=_("Meeting date"),
         help_text=_("All deadlines are counted from it. You can change them before you publish."),
-        validators=[_plausible],
+        validators=[plausible_day],
     )
     title = forms.CharField(label=_("Title"), required=False, max_length=LONGEST_TITLE)
 
@@ -70,7 +62,7 @@ class StartForm(forms.Form):
 class StepForm(forms.Form):
     """`others`: how many wait for the same step. `delivered`: who gets letters or opinions by it, its own first."""
 
-    day = DayField(label=_("Date"), validators=[_plausible])
+    day = DayField(label=_("Date"), validators=[plausible_day])
     people = forms.CharField(label=_("Who investigated"), required=False, max_length=LONGEST_PEOPLE)
     text = ReasonField(longest=LONGEST_TEXT, widget=forms.Textarea(attrs={"rows": 3}))
     for_all = forms.BooleanField(required=False)
@@ -106,15 +98,14 @@ class StepForm(forms.Form):
         return data
 
 
-class AgainForm(DetailFields):
+class AgainForm(FurtherMeetingFields):
     """Its cleaned data are the arguments of `rate_again`."""
 
     subjects = forms.TypedMultipleChoiceField(
         label=_("Who or what is evaluated"), coerce=int, widget=forms.CheckboxSelectMultiple
     )
-    day = DayField(label=_("Meeting date"), validators=[_plausible])
-    hour = TimeOfDayField(label=_("Start time"), initial=time(9))
-    place = forms.CharField(label=_("Place"), max_length=120)
+
+    field_order = ("subjects",)
 
     def __init__(self, *args: Any, failed: list[Assessment], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -128,9 +119,4 @@ class AgainForm(DetailFields):
             return data
         subjects = [about for about in self.failed if about.pk in data["subjects"]]
         question(self, doubts_about_rating_again(subjects, data["day"]))
-        return {
-            "subjects": subjects,
-            "starts_at": timezone.make_aware(datetime.combine(data["day"], data["hour"])),
-            "place": data["place"],
-            **self.cleaned_details,
-        }
+        return {"subjects": subjects, **self.cleaned_meeting}

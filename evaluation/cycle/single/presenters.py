@@ -291,4 +291,6 @@ def home_card(by: Membership) -> HomeCard | None:
 
 
 def _rule_name(plan: Plan, card: str) -> str:
-    return _("The rule of the review") if card == OWN and plan.rates_again else str(CARDS[card][0])
+    if card == OWN and plan.rates_again:
+        return _("The rule of the year") if plan.is_second_report else _("The rule of the review")
+    return str(CARDS[card][0])

@@ -16,6 +16,7 @@ from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.selection.matching import bearers_of, still_to_report
 from evaluation.cycle.plan.selection.proposal import eligible
 from evaluation.cycle.plan.states import MAY_RETURN, Participation
+from evaluation.cycle.result.second_report.queries import owing_second_report
 from evaluation.cycle.single.corrections import corrected_names
 
 
@@ -87,7 +88,9 @@ def speakers_in(year: Plan, names: Sequence[TypedName], meeting: Meeting | None 
         if about and about.participation in MAY_RETURN:
             speakers.append(Speaker(typed, mandate=about.mandate if not about.name else None))
             continue
-        if about and (about.participation != Participation.ACTIVE or about.pk not in free):
+        if about and about.pk not in free and owing_second_report([about]):
+            error = _("%(name)s has already reported this year. Set up the second report from their result.")
+        elif about and (about.participation != Participation.ACTIVE or about.pk not in free):
             error = _("%(name)s has already reported this year, or is on the agenda of another meeting.")
         elif alike and not about:
             error = _("Several deputies are called %(name)s. Enter one of: %(names)s.")

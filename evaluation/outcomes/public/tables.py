@@ -20,6 +20,7 @@ from evaluation.cycle.plan.subjects import subject_search
 from evaluation.cycle.result.grading.from_count import corrections_for
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.presenters.result import votes_sentence
+from evaluation.cycle.result.second_report.wording import as_second_report
 from evaluation.outcomes.public.models import Site
 from evaluation.outcomes.public.states import Part
 from evaluation.work.suggestion.models import Signer, Suggestion
@@ -118,6 +119,7 @@ class ResultsTable(Table):
 
     def render_grade(self, record: Result) -> str:
         words = record.summary or votes_sentence([record])  # some plans have no grading rule
+        words = as_second_report(words) if record.assessment.repeats_id else words
         if record.tally is None:
             return words
         notes = [record.tally.way, *([_("Tally corrected")] if corrections_for(record) else [])]

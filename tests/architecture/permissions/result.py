@@ -46,6 +46,10 @@ correct_tally      GET    set     set     404    403    404    404    404    403
 correct_tally      POST   set     set     404    403    404    404    404    403    403    | 404    404    404    | in
 talks              GET    200     200     404    200    404    404    404    404    404    | 404    404    404    | in
 talks              POST   set     set     404    403    404    404    404    404    404    | 404    404    404    | in
+second_report      GET    200     404     404    404    404    404    404    404    404    | 404    404    404    | in
+second_report      POST   422     404     404    404    404    404    404    404    404    | 404    404    404    | in
+waive_second_report GET   200     404     404    404    404    404    404    404    404    | 404    404    404    | in
+waive_second_report POST  422     404     404    404    404    404    404    404    404    | 404    404    404    | in
 correct_talk       GET    200     200     404    403    404    404    404    404    404    | 404    404    404    | in
 correct_talk       POST   422     422     404    403    404    404    404    404    404    | 404    404    404    | in
 delete_talk        POST   set     set     404    403    404    404    404    404    404    | 404    404    404    | in
@@ -90,6 +94,8 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
             "take_back_acknowledgement",
             "take_back_objection",
             "take_back_feedback",
+            "second_report",
+            "waive_second_report",
         ),
         one,
     )

@@ -5,6 +5,11 @@ from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.actions.copies import keep_printed
 from evaluation.cycle.archive.actions.filing import file_papers, store_kit
 from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
+from evaluation.cycle.archive.actions.second_reports import (
+    SECOND_REPORT_JOB,
+    file_second_report,
+    supplement_second_report,
+)
 from evaluation.cycle.archive.actions.supplements import (
     RECTIFICATION_JOB,
     REPORT_JOB,
@@ -79,3 +84,14 @@ def supplement_late_report(work: Work) -> Ending | None:
     assessment = Assessment.objects.select_related("plan__congress", "mandate__deputy").get(pk=work.facts["assessment"])
     papers = file_late_report(assessment)
     return lambda: supplement_report(assessment, papers)
+
+
+@runner(SECOND_REPORT_JOB, style=Style.LONG, bulk=True)
+def supplement_second(work: Work) -> Ending | None:
+    """Add a supplement to the archive for a second report that was held after sealing."""
+    second = Plan.objects.select_related("congress", "copied_from").filter(pk=work.facts["plan"]).first()
+    if second is None:
+        return None
+    by = system_membership(second.congress)
+    file_second_report(second=second, by=by, progress=work.progress)
+    return lambda: supplement_second_report(second=second, by=by)

@@ -59,6 +59,8 @@ class Report:
 
     `office` names the lower office whose return has it. `is_listed` is true if it is in the office's list of earlier
     reports, and not only on a roster. `further` holds the other rows that describe the same report.
+
+    `is_second` is true if the deputy reported again after a poor result of the same year.
     """
 
     origin: Origin
@@ -72,6 +74,7 @@ class Report:
     outcome: Outcome | None = None
     office: str = ""
     is_listed: bool = False
+    is_second: bool = False
     further: tuple[Report, ...] = ()
 
     @property
@@ -91,17 +94,22 @@ class ReportSource(NamedTuple):
     read: Callable[[QuerySet[Any], Membership | None], Iterable[Report]]
 
 
-def reports_of(mandates: Mandates, reader: Membership | None, years: Collection[int] | None = None) -> list[Report]:
+def reports_of(
+    mandates: Mandates, reader: Membership | None, years: Collection[int] | None = None, *, with_second: bool = False
+) -> list[Report]:
     """Return the reports of these mandates, sorted by deputy, year and day, with a fixed number of queries.
 
     A report has its outcome only if `reader` may see it. With `reader=None` all reports have one, so pass None only for
     calculations that display no outcome.
+
+    A second report is part of a deputy's history, which asks `with_second`. No figure, point or mark counts it.
     """
     origins = {origin for _seat, _year, origin in _on_record(mandates, years)}
     by_year: dict[tuple[int, int], list[Report]] = defaultdict(list)
     for origin in origins:
         for row in REPORT_SOURCES[origin].read(_rows_of(origin, mandates, years), reader):
-            by_year[row.deputy_id, row.year].append(row)
+            if with_second or not row.is_second:
+                by_year[row.deputy_id, row.year].append(row)
     return [report for key in sorted(by_year) for report in _merge_rows(by_year[key])]
 
 

@@ -24,6 +24,7 @@ from evaluation.cycle.archive.catalogue import deputies_of, of_deputy, of_plan
 from evaluation.cycle.archive.comparing.outdated import outdated_prints, watched
 from evaluation.cycle.archive.errors import NothingToSupplement
 from evaluation.cycle.archive.filing.register import filed_papers, pending_papers
+from evaluation.cycle.archive.filing.use import holder_of
 from evaluation.cycle.archive.letters.issuing import letter_of, make_draft
 from evaluation.cycle.archive.models import Paper, Supplement, UpwardReport
 from evaluation.cycle.archive.queries import current_bundle, is_sealed, supplements_of
@@ -122,7 +123,7 @@ def _key_stem(plan: Plan) -> str:
 
 
 def _supplement_talk(talk: Talk) -> None:
-    plan = talk.assessment.plan
+    plan = holder_of(talk.assessment.plan)
     if is_sealed(plan) and current_bundle(plan) and (attached := of_talk(talk)):
         file_supplement(plan=plan, papers=(), attached=attached, reason="约谈记录", by=system_membership(plan.congress))
 

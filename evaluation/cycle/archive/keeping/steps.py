@@ -16,14 +16,12 @@ from evaluation.cycle.archive.filing.use import DELIVERED, holder_of, holder_of_
 from evaluation.cycle.archive.hooks import FINAL_OFFICE_PAPERS, FINAL_STEPS
 from evaluation.cycle.archive.keeping.final_step import FinalStep, FinalSteps, step_name
 from evaluation.cycle.archive.models import Holder, KeptCopy
-from evaluation.cycle.archive.queries import off_the_ballot
+from evaluation.cycle.archive.queries import further_ratings_of, off_the_ballot
 from evaluation.cycle.meeting.count.corrections import corrections_behind
 from evaluation.cycle.meeting.count.joint import signed_count
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.stages import flow_has
-from evaluation.cycle.plan.states import PlanState, Stage
 from evaluation.cycle.result.grading.from_count import corrections_for
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import result_beside, results_of
@@ -41,14 +39,11 @@ def _of_congress(congress: Congress) -> FinalSteps:
 
 
 def _of_plan(plan: Plan) -> FinalSteps:
-    """Return the final steps of a plan's papers. For a review, they include those of its further ratings."""
-    further = (
-        plan.copies.single_meetings().exclude(state=PlanState.CANCELLED) if flow_has(plan, Stage.RATING_AGAIN) else ()
-    )
+    """Return the final steps of a plan's papers. They include those of its further ratings or second reports."""
     steps = dict(_bulletins(plan))
     for own_steps in FINAL_STEPS.values():
         steps |= own_steps(plan)
-    for source in (plan, *further):
+    for source in (plan, *further_ratings_of(plan)):
         if holder_of(source) == plan:
             steps |= dict(_result_sheets(source))
         steps |= {key: step for key, step in _letters(source) if holder_of_paper(source, key) == plan}

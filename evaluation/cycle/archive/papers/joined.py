@@ -30,7 +30,7 @@ def meetings_apart(year: Plan) -> list[Meeting]:
     if not (year.is_year and year.is_about_deputies):
         return []
     alone = Plan.objects.single_meetings().filter(
-        congress=year.congress_id, year=year.year, subjects=SubjectKind.DEPUTY, part_of=None
+        congress=year.congress_id, year=year.year, subjects=SubjectKind.DEPUTY, part_of=None, copied_from=None
     )
     counted = alone.exclude(state=PlanState.CANCELLED).filter(assessments__result__isnull=False)
     held = Meeting.objects.filter(plan__in=counted, adds_to=None, practice_of=None)

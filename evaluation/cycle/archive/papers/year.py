@@ -255,7 +255,7 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
         objections=tuple(
             row if row.name in published else replace(row, name="", answer="") for row in report.objections
         ),
-        next_steps=("按照实施方案，安排有关代表于次年再次述职",) if report.next_steps and not is_too_few else (),
+        next_steps=("按照实施方案，安排有关代表{when}",) if report.next_steps and not is_too_few else (),
         rated_again="",
         table_note="",
     )
@@ -297,7 +297,9 @@ def _reporting_again(plan: Plan, results: QuerySet[Result], day: date | None) ->
     It leaves out those who had left by the report's day, or who are not on the new term's roster.
     """
     rules = rules_of(plan)
-    if "report_again" not in rules.after_poor or not plan.is_about_deputies:
+    times = {"second_report": f"于会后{rules.second_report_months}个月内重新述职", "report_again": "于次年再次述职"}
+    when = "，并".join(words for key, words in times.items() if key in rules.after_poor)
+    if not (when and plan.is_about_deputies):
         return ()
     roster = Mandate.objects.filter(
         not_ended(day), term__congress=plan.congress_id, level=OuterRef("assessment__mandate__level")

@@ -33,7 +33,8 @@ def note_change(action: str, targets: Sequence[Model], **_kwargs: object) -> Non
         row = target.result if isinstance(target, Objection) else target
         if isinstance(row, Meeting | Result):
             plan = row.plan if isinstance(row, Meeting) else row.assessment.plan
-            _mark(holder_of(plan), action)
+            if not plan.is_second_report:  # what changes there goes into a supplement
+                _mark(holder_of(plan), action)
             if plan.part_of and action in OF_FIGURES:
                 _mark(plan.part_of, action)
 

@@ -88,6 +88,8 @@ def _save_list(plan: Plan, mandates: Sequence[Mandate], group_id: int | None) ->
 
 def report_in_year(plan: Plan, assessments: Sequence[Assessment]) -> None:
     """Write down that these deputies report in the year of the plan. Raises ReportsTwice."""
+    if plan.is_second_report:  # the first report holds the year
+        return
     try:
         with transaction.atomic():
             Assessment.objects.filter(pk__in=[about.pk for about in assessments]).update(reports_in=plan.year)

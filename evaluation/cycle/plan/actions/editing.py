@@ -240,7 +240,7 @@ def difference(plan: Plan, parameters: Mapping[str, Mapping[str, Any]], dates: S
 
 
 AFTER_SEALING = (Stage.RECTIFICATION, Stage.REPORTING)  # whatever else there is changes what was sealed
-WITH_THE_REVIEW = (Stage.ARCHIVE, Stage.REPORTING)  # a further rating has none of its own
+WITH_THE_REVIEW = (Stage.ARCHIVE, Stage.REPORTING)  # a further rating or a second report has none of its own
 # the plans in which a stage has left something on record; later stages are reached by their relations only
 WORKED_ON: dict[str, tuple[Q, ...]] = {
     Stage.FEEDBACK: (

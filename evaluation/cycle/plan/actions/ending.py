@@ -19,9 +19,9 @@ from evaluation.cycle.plan.actions.assessments import delete_assessment
 from evaluation.cycle.plan.actions.choosing import report_in_year
 from evaluation.cycle.plan.actions.common import LONG_REASON, reason_given
 from evaluation.cycle.plan.errors import VoteOpen
-from evaluation.cycle.plan.models import Plan, PlanStep, SchemeText
+from evaluation.cycle.plan.models import SECOND_REPORTS, Assessment, Plan, PlanStep, SchemeText
 from evaluation.cycle.plan.queries import taking_part
-from evaluation.cycle.plan.states import PlanState, Process
+from evaluation.cycle.plan.states import Participation, PlanState, Process
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.plan.transitions import CANCEL, FINISH, planning
 from voting.models import Poll
@@ -69,6 +69,13 @@ class NotRestorable(Refusal):
     now = _("Open the plan or the meeting to see what can be done.")
 
 
+class SetUpAnew(Refusal):
+    code = "plan.set_up_anew"
+    what = _("The meeting was not restored.")
+    why = _("Another meeting has been set up for this second report since.")
+    now = _("Go on with that meeting, or delete it first.")
+
+
 PUBLISHED = Q(published_at__isnull=False) | Q(Exists(PlanStep.objects.filter(plan=OuterRef("pk"))))
 
 
@@ -85,12 +92,14 @@ DELETE = planning(
 )
 _single = Q(process=Process.MEETING)
 _called_off = _single & _with(meetings__adds_to=None, meetings__state="cancelled")
-_review_over = _single & Q(copied_from__isnull=False) & ~_with(copied_from__state=PlanState.RUNNING)
+_review_over = _single & Q(copied_from__isnull=False) & ~SECOND_REPORTS & ~_with(copied_from__state=PlanState.RUNNING)
+_other_reports = Assessment.objects.filter(repeats__repeated__plan=OuterRef("pk"), participation=Participation.ACTIVE)
+_set_up_anew = SECOND_REPORTS & Q(Exists(_other_reports.exclude(plan__state=PlanState.CANCELLED)))
 RESTORE = planning(
     "plan.restore_plan",
     within={PlanState.CANCELLED},
     not_now=NotRestorable,
-    needs=[Condition(~_called_off & ~_review_over, NotRestorable)],
+    needs=[Condition(~_called_off & ~_review_over, NotRestorable), Condition(~_set_up_anew, SetUpAnew)],
     back=Correction("plan.cancel_plan"),
 )
 

@@ -71,7 +71,8 @@ def revise_meeting_plan(
     changed = sorted(key for key, entry in with_defaults(plan.parameters).items() if parameters[key] != entry)
     if FROZEN.intersection(changed) and _has_vote(plan):
         raise VoteFixesRules
-    plan.title, plan.year, plan.parameters = clean_text(title, LONGEST_TITLE), day.year, parameters
+    plan.title, plan.parameters = clean_text(title, LONGEST_TITLE), parameters
+    plan.year = plan.year if plan.is_second_report else day.year
     replace_schedule(plan, {Stage.MEETING: (day, day)})
     if plan.state == PlanState.RUNNING:
         report_in_year(plan, list(taking_part(plan)))

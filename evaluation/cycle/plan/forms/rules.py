@@ -88,7 +88,8 @@ class RulesForm(VersionForm):
         **kwargs: Any,
     ) -> None:
         parameters = with_defaults(parameters)
-        self.parameters, self.keys = parameters, tuple(key for key in keys if key in parameters)
+        offered = parameters.keys() - (set() if has_groups else {"second_report_months"})
+        self.parameters, self.keys = parameters, tuple(key for key in keys if key in offered)
         self.rows_changed = False  # other fields than those that were sent
         self.made_anew = False  # grading rows were rebuilt; the user must review them before saving
         self.lacking: dict[str, str] = {}  # by field: what the grading rows lack
@@ -108,6 +109,13 @@ class RulesForm(VersionForm):
                 self.fields[f"retention__{papers}"].widget = forms.HiddenInput()
         if not has_groups and "reviewed_by" in self.keys:
             self._drop_group_leaders()
+        if not has_groups and "after_poor" in self.keys:
+            self._drop_second_report()
+
+    def _drop_second_report(self) -> None:
+        """Only deputies report a second time. Other subjects have further ratings."""
+        field: Any = self.fields["after_poor"]
+        field.choices = [choice for choice in field.choices if choice[0] != "second_report"]
 
     def _drop_group_leaders(self) -> None:
         """Only deputies have them. A plan that names them already gets the office, which reviews in their place."""

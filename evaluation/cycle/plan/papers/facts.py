@@ -53,7 +53,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
         **asdict(office),
         deputies=_subjects_word(plan, levels),
         subjects=plan.subjects,
-        rates_again=plan.rates_again,
+        rates_again=plan.rates_again and not plan.is_second_report,
         decides=is_decision(plan.subjects, rules.ballot),
         own_name=rules.evaluation_name,
         projects=projects_called(

@@ -21,7 +21,7 @@ PARTS = {
     "vote": "组织{words.secret_vote}",
     "pledge": "听取表态发言",
 }
-AFTER_POOR = {"talk": "予以约谈", "report_again": "次年再次述职"}
+AFTER_POOR = {"talk": "予以约谈", "second_report": "{months}个月内重新述职", "report_again": "次年再次述职"}
 
 
 def selection(rules: Rules, *, has_groups: bool) -> str:
@@ -81,7 +81,8 @@ def after_poor(rules: Rules, words: Words = USUAL) -> str:
     if not rules.after_poor:
         return ""
     steps = AFTER_POOR | ({} if words.subject == USUAL.subject else {"report_again": f"整改后再次接受{words.vote}"})
-    follows = f"的{words.noun}，{'，'.join(step for key, step in steps.items() if key in rules.after_poor)}。"
+    provided = "，".join(step for key, step in steps.items() if key in rules.after_poor)
+    follows = f"的{words.noun}，{provided.format(months=rules.second_report_months)}。"
     last = f"排在后{rules.ballot.last}名{follows}" if rules.ballot.last else ""
     if rules.ballot.kind in ("score", "choose") and not rules.ballot.bands:
         return last

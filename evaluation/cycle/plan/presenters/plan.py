@@ -142,6 +142,8 @@ class PlanPage:
     @cached_property
     def lines(self) -> list[RuleLine]:
         parameters, missing = with_defaults(self.plan.parameters), of_missing_stages(self.plan.parameters)
+        if "second_report" not in self.rules.after_poor:
+            missing |= {"second_report_months"}
         return [
             RuleLine(
                 key=key,

@@ -140,6 +140,8 @@ def names_by_plan(assessments: QuerySet[Assessment]) -> list[tuple[Plan, str]]:
 
 
 def _elsewhere(plan: Plan, mandates: Sequence[Mandate]) -> QuerySet[Assessment]:
+    if plan.is_second_report:
+        return Assessment.objects.none()
     return Assessment.objects.filter(mandate__in=mandates, reports_in=plan.year).exclude(plan=plan)
 
 

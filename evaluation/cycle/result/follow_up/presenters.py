@@ -12,6 +12,8 @@ from evaluation.cycle.result.follow_up.queries import talks_visible_to
 from evaluation.cycle.result.follow_up.transitions import PUBLISH, RECORD_TALK
 from evaluation.cycle.result.grading.poor_results import is_poor_result, passed_again
 from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.second_report.presenters import SecondReport, second_report_after
+from evaluation.cycle.result.second_report.queries import has_second_reports
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,6 +22,7 @@ class FollowUp:
     talks: bool
     reports_again: bool
     publishes: bool = False
+    second_report: SecondReport | None = None
 
 
 def follow_up_of(result: Result, rules: Rules, by: Membership) -> FollowUp:
@@ -33,4 +36,5 @@ def follow_up_of(result: Result, rules: Rules, by: Membership) -> FollowUp:
         and not passed_again([result.assessment.repeats or result.assessment]),
         publishes=(result.publication_id is not None or rules.published_later)
         and allowed(by, PUBLISH, result.assessment.plan),
+        second_report=second_report_after(result, by) if reads and has_second_reports(result.assessment.plan) else None,
     )

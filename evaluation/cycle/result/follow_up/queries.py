@@ -5,8 +5,9 @@ from hashlib import sha256
 
 from django.db.models import Q, QuerySet
 
+from evaluation.base.core.transitions import through
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.models import SECOND_REPORTS, Plan
 from evaluation.cycle.plan.on_paper import on_paper
 from evaluation.cycle.plan.relations import of, own, reviewer
 from evaluation.cycle.plan.states import IN_FORCE, Stage
@@ -16,6 +17,7 @@ from evaluation.cycle.result.states import ResultState
 
 KEPT = IN_FORCE
 TOLD = ~Q(state=ResultState.GRADED) | on_paper(Stage.FEEDBACK, "assessment__plan")
+OF_SECOND_REPORT = through("assessment__plan", SECOND_REPORTS)
 
 
 def talk_reader(by: Membership) -> Q:
@@ -28,9 +30,13 @@ def talks_visible_to(by: Membership) -> QuerySet[Talk]:
 
 
 def publishable() -> QuerySet[Result]:
-    """Unpublished results that their deputy knows and does not dispute, in plans that publish after the meeting."""
+    """Unpublished results that their deputy knows and does not dispute, in plans that publish after the meeting.
+
+    That of a second report waits for the first, of which it would tell.
+    """
     plans = Plan.objects.filter(PUBLISHES_LATER, state__in=KEPT)
     waiting = results().filter(TOLD, assessment__plan__in=plans, publication=None)
+    waiting = waiting.filter(Q(assessment__repeats__result__publication__isnull=False) | ~OF_SECOND_REPORT)
     return waiting.exclude(state=ResultState.DISPUTED).order_by("assessment__order", "pk")
 
 

@@ -362,6 +362,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
     counting = counting_of(by_phone=result.by_phone, by_paper=result.by_paper + paper_moved([result])[assessment.pk])
     own = BoxCount(result.issued, result.returned, result.valid, result.invalid, counting)
     corrections, is_poor = corrections_for(result), is_poor_result(result, rules)
+    follows = consequences(shared, rules.after_poor, rules.second_report_months)
     votes = ((cell.grade, cell.count) for cell in result.grades.all())
     with in_chinese():
         missed = missed_pass_mark(result, rules)
@@ -388,7 +389,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         votes=() if result.standing_json else (*votes, ("弃权", result.abstained), ("无效", result.invalid_rows)),
         corrections=correction_words(result.tally, corrections) if result.tally else "",
         grade=result.grade,
-        warning=missed + result.warnings + (consequences(shared, rules.after_poor) if is_poor else ""),
+        warning=missed + result.warnings + (follows if is_poor else ""),
         is_poor=is_poor,
         comments=result.feedback_text,
         **_not_given(entries),

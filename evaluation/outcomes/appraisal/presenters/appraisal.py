@@ -259,6 +259,7 @@ class AppraisalPage:
                 "count": waiting
             }
         untold = Result.objects.filter(assessment__plan__year=year, assessment__mandate__in=mandates, notified_at=None)
+        untold = untold.filter(assessment__repeats=None)
         if self.scheme.weighs(RESULT) and (count := untold.count()):
             yield _("Evaluation results that deputies have not been told, and do not count: %(count)s.") % {
                 "count": count

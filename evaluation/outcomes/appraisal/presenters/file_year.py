@@ -16,6 +16,7 @@ from evaluation.cycle.plan.states import Participation
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.states import ItemState
 from evaluation.cycle.result.held_reports import result_of
+from evaluation.cycle.result.second_report.wording import as_second_report
 from evaluation.outcomes.appraisal.rules import NOT_APPRAISED
 from evaluation.work.duty.kinds import Part
 from evaluation.work.suggestion.states import OVER
@@ -116,7 +117,7 @@ class FileYear:
     def outcome(self) -> str:
         """Return the year's report in a word: its grade, or what became of it. Empty if none was made or planned."""
         if self.reports:
-            return join_words(grade_of(report) or _("Reported that year") for report in self.reports)
+            return join_words(map(outcome_in_words, self.reports))
         if self.participation == Participation.DEFERRED:
             return pgettext("duty file", "Deferred")
         if self.participation not in {Participation.ACTIVE, Participation.WITHDRAWN}:
@@ -228,6 +229,12 @@ def votes_without_grade(report: Report) -> list[str]:
     return [_votes_in_words([(grade, count)]) for grade, count in votes_of(report) if count]
 
 
+def outcome_in_words(report: Report) -> str:
+    """Return a report's grade, or that it was made. A second report is marked as such."""
+    words = grade_of(report) or _("Reported that year")
+    return as_second_report(words) if report.is_second else words
+
+
 def _report_in_words(report: Report) -> str:
     """Return the day and the votes of a report, and where they come from, as far as the reader may see them."""
     day, votes = date_format(report.day) if report.day and report.outcome else "", _votes_in_words(votes_of(report))
@@ -242,7 +249,8 @@ def _report_in_words(report: Report) -> str:
         facts = [day, voters, votes, _("Imported from the office's list")]
     else:
         facts = []
-    return " · ".join(filter(None, facts))
+    words = " · ".join(filter(None, facts))
+    return as_second_report(words) if words and report.is_second else words
 
 
 def outstanding_problem(item: Item) -> str:

@@ -62,7 +62,7 @@ def years_of(
     `served`: their `services`, if the caller has read them.
     """
     years = _Years(mandates, reader, served)
-    reports = reports_of(list(years.seats), reader)
+    reports = reports_of(list(years.seats), reader, with_second=True)
     if mandates:
         years.add_points()
         years.add_honours()

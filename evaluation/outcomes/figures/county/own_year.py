@@ -15,7 +15,7 @@ from evaluation.cycle.archive.queries import off_the_ballot
 from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, StepDone
 from evaluation.cycle.meeting.proceedings.course import silent_at
 from evaluation.cycle.meeting.states import Presence
-from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.models import SECOND_REPORTS, Assessment, Plan
 from evaluation.cycle.plan.papers.days import day_of
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import IN_FORCE, Delivery, Stage, SubjectKind
@@ -73,8 +73,9 @@ class OwnYear:
 
 
 def plans_of_year(congress: Congress, year: int) -> QuerySet[Plan]:
-    """About deputies. A single meeting counts whether or not it was joined to a year's plan."""
-    return Plan.objects.filter(congress=congress, year=year, subjects=SubjectKind.DEPUTY, state__in=IN_FORCE)
+    """About deputies. A single meeting counts even if it was not joined to a year. A second report does not."""
+    plans = Plan.objects.filter(congress=congress, year=year, subjects=SubjectKind.DEPUTY, state__in=IN_FORCE)
+    return plans.exclude(SECOND_REPORTS)
 
 
 def own_year(

@@ -28,7 +28,7 @@ from evaluation.outcomes.appraisal.models import Commendation, YearOutcome
 from evaluation.outcomes.appraisal.presenters.file_year import (
     FileYear,
     dated_problem,
-    grade_of,
+    outcome_in_words,
     put_off_in_words,
     votes_without_grade,
 )
@@ -72,9 +72,9 @@ class DeputyTerm:
 
     @property
     def times_reported(self) -> int:
-        """One for each year, and more where a year that is filled in has several."""
+        """One for each year, and more where a year that is filled in has several. A second report adds none."""
         filled = (told for year, told in self.years.items() if year in self.reported)
-        return len(self.reported) + sum(len(told.reports[1:]) for told in filled)
+        return len(self.reported) + sum(not report.is_second for told in filled for report in told.reports[1:])
 
     @property
     def order_by_year(self) -> dict[str, tuple[bool, str, float]]:
@@ -128,7 +128,7 @@ class DeputyTerm:
 
 def marked_outcome(report: Report) -> str:
     """Return a report's grade, or that it was made, with the mark of the office's own list."""
-    return (grade_of(report) or _("Reported that year")) + FROM_A_LIST * report.is_listed
+    return outcome_in_words(report) + FROM_A_LIST * report.is_listed
 
 
 def origin_of(report: Report, year: FileYear) -> str:

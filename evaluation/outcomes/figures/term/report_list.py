@@ -125,7 +125,7 @@ class ReportList:
         """Return, by deputy and year, the days of the reports that were held or returned. A planned one has none."""
         mandates = Mandate.objects.filter(term__congress=self._congress)
         days: dict[tuple[object, int], list[date | None]] = defaultdict(list)
-        for report in reports_of(mandates, None, {entry.year for entry in self._entries}):
+        for report in reports_of(mandates, None, {entry.year for entry in self._entries}, with_second=True):
             for row in (row for row in report.rows if row.origin != Origin.IMPORTED):
                 days[row.deputy_id, row.year].append(row.day)
         planned = Assessment.objects.filter(

@@ -181,7 +181,7 @@ def _open_measures(desk):
 def _coverage(desk, page):
     if desk.story.coverage not in {"two_years", "every_year"}:
         return
-    for row in excel_rows(desk.clerk.browser, f"{page.links('plan')[0]}coverage.xlsx"):
+    for row in excel_rows(desk.clerk.browser, f"/plans/{desk.year_address.split('/')[2]}/coverage.xlsx"):
         (deputy,) = desk.office.named_in(f"{row['代表']} {row['代表小组']}")
         _same("times reported in Excel", (deputy, row["本届已述职次数"]), (deputy, desk.office.times_heard(deputy)))
 

@@ -221,6 +221,7 @@ class MeetingPage:
     def years_to_join(self) -> list[Plan]:
         plan, meeting = self.meeting.plan, self.meeting
         is_alone = plan.is_single_meeting and plan.is_about_deputies and not (plan.part_of_id or meeting.adds_to_id)
+        is_alone = is_alone and not plan.is_second_report
         is_possible = is_alone and not self.is_off and (self.results or is_still_to_come(meeting))
         return list(joinable_years(plan)) if is_possible else []
 

@@ -17,13 +17,14 @@ from evaluation.cycle.archive.comparing.outdated import outdated_among
 from evaluation.cycle.archive.models import Supplement
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.queries import visible_to as meetings_visible_to
 from evaluation.cycle.plan.actions.bare_names import TypedName
 from evaluation.cycle.plan.actions.ending import SetUpAnew
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.rule_sentences import after_poor
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.validation import find_errors
-from evaluation.cycle.result.actions import feed_back
+from evaluation.cycle.result.actions import announce_results, feed_back
 from evaluation.cycle.result.follow_up.actions import publish_results, record_talk
 from evaluation.cycle.result.follow_up.queries import publishable
 from evaluation.cycle.result.models import Result
@@ -62,7 +63,9 @@ def count(meeting, best, people, *, tell=True):
     (about,) = (item.assessment for item in meeting.deputies.all())
     sheet = signed_sheet([about], best, title=meeting.title, held_on=timezone.localdate(meeting.starts_at))
     record_tally(meeting=meeting, sheet=sheet, by=people.insider)
-    if tell:
+    if rules_of(meeting.plan).announce == "on_the_spot":
+        announce_results(meeting=meeting, by=people.insider)
+    elif tell:
         feed_back(result=Result.objects.get(assessment=about), text="", by=people.insider)
     return Result.objects.get(assessment=about)
 
@@ -235,6 +238,11 @@ def test_only_the_readers_of_the_first_result_learn_of_it(people, signed_in, eva
         assert {browser.get(address, follow=True).status_code for address in own} == {404}, who
     todos = list(Todo.objects.filter(period=f"plan:{meeting.plan_id}"))
     assert "办理系统中的待办事项" in ChatTexts(people.town, [meeting.plan]).for_group(todos)
+
+
+def test_a_teller_finds_the_meeting_on_its_day(people):
+    meeting = set_up(first_result(people), people, days_ago(0))
+    assert meeting in meetings_visible_to(people.teller)
 
 
 def test_its_result_is_not_published_before_the_first(people):

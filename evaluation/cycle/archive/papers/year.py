@@ -44,6 +44,7 @@ from evaluation.cycle.plan.on_paper import stages_on_paper
 from evaluation.cycle.plan.papers.days import day_of
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.papers.scheme import cited_title
+from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.parties import is_within_the_office, upward_parties
 from evaluation.cycle.plan.queries import rules_of, taking_part
 from evaluation.cycle.plan.stages import flow_has, known_stages
@@ -255,7 +256,7 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
         objections=tuple(
             row if row.name in published else replace(row, name="", answer="") for row in report.objections
         ),
-        next_steps=("按照实施方案，安排有关代表{when}",) if report.next_steps and not is_too_few else (),
+        next_steps=(_told_to_report("有关", rules_of(plan)),) if report.next_steps and not is_too_few else (),
         rated_again="",
         table_note="",
     )
@@ -297,9 +298,7 @@ def _reporting_again(plan: Plan, results: QuerySet[Result], day: date | None) ->
     It leaves out those who had left by the report's day, or who are not on the new term's roster.
     """
     rules = rules_of(plan)
-    times = {"second_report": f"于会后{rules.second_report_months}个月内重新述职", "report_again": "于次年再次述职"}
-    when = "，并".join(words for key, words in times.items() if key in rules.after_poor)
-    if not (when and plan.is_about_deputies):
+    if not ({"second_report", "report_again"}.intersection(rules.after_poor) and plan.is_about_deputies):
         return ()
     roster = Mandate.objects.filter(
         not_ended(day), term__congress=plan.congress_id, level=OuterRef("assessment__mandate__level")
@@ -309,7 +308,12 @@ def _reporting_again(plan: Plan, results: QuerySet[Result], day: date | None) ->
     seated = results.filter(stayed).order_by("assessment__order", "pk")
     rated = seated.select_related("assessment__mandate__deputy").prefetch_related("grades")
     names = "、".join(result.assessment.subject.name for result in rated if is_poor_result(result, rules))
-    return (f"按照实施方案，安排{names}代表于次年再次述职",) if names else ()
+    return (_told_to_report(names, rules),) if names else ()
+
+
+def _told_to_report(who: str, rules: Rules) -> str:
+    times = {"second_report": f"于会后{rules.second_report_months}个月内重新述职", "report_again": "于次年再次述职"}
+    return f"按照实施方案，安排{who}代表{'，并'.join(when for key, when in times.items() if key in rules.after_poor)}"
 
 
 def _was_sent_before(sent: UpwardReport, sealed: Bundle) -> bool:

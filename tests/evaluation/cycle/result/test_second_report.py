@@ -119,8 +119,9 @@ def test_the_office_is_asked_to_set_it_up_within_the_months_of_the_plan(people):
 
 @pytest.mark.parametrize(("announce", "is_named"), [("on_the_spot", True), ("private", False)])
 def test_the_report_upward_names_who_reports_again_only_if_it_names_the_result(people, announce, is_named):
-    year = first_result(people, announce=announce).assessment.plan
-    assert ("代表于会后6个月内重新述职" in repr(presidium_report(year))) == is_named
+    first = first_result(people, announce=announce, report_to="higher")
+    named = f"按照实施方案，安排{first.assessment.subject.name}代表于会后6个月内重新述职"
+    assert presidium_report(first.assessment.plan).next_steps == (named,) * is_named
 
 
 @pytest.mark.parametrize("case", [{"best": GOOD}, {"tell": False}, {"follows": ["report_again"]}], ids=str)

@@ -24,10 +24,11 @@ from django.core.files.storage import default_storage
 from django.core.management import CommandError
 from django.db import DatabaseError, connection, connections
 
-from config.backups import transfer
+from config.backups import notes, transfer
 from config.backups.errors import DatabaseDamaged
 from config.backups.transfer import referenced_files
 from config.backups.working import part_of, put_in_place, working_folder
+from config.options import secret_key
 from documents.forms import kept_uploads
 from documents.portable import write_whole
 from evaluation.base.core.installation import damage, demonstration
@@ -189,6 +190,7 @@ def restore(folder: Path) -> datetime:
             default_storage.delete(name)  # an earlier attempt may have left a part of it
             with path.open("rb") as content:
                 default_storage.save(name, MovableFile(content, str(path)))
+    notes.write(secret_key.CHECKSUM, "")  # the backup's key takes the place of the one in use
     for path in (folder / name for name in OWN):
         if path.exists():
             path.replace(settings.DATA_DIR / path.name)

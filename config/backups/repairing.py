@@ -35,8 +35,12 @@ def missing_files() -> list[str]:
 
 def _repair_secret_key() -> None:
     """A running site still knows its key, so the next copy must not get a spoilt file."""
-    if not os.environ.get("SECRET_KEY") and secret_key.is_spoilt(settings.DATA_DIR, true_key=settings.SECRET_KEY):
+    if os.environ.get("SECRET_KEY"):
+        return
+    if secret_key.is_spoilt(settings.DATA_DIR, true_key=settings.SECRET_KEY):
         secret_key.put_back(settings.DATA_DIR, settings.SECRET_KEY)
+    with suppress(OSError):  # on a full disk the site must still start
+        notes.write(secret_key.CHECKSUM, secret_key.checksum_of(secret_key.read_secret_key(settings.DATA_DIR)))
 
 
 def _repair_certificate(latest: Copy) -> None:

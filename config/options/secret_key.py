@@ -7,6 +7,7 @@ import re
 import sqlite3
 import sys
 from contextlib import closing, suppress
+from hashlib import sha256
 from pathlib import Path
 
 import environ
@@ -16,6 +17,7 @@ from config.backups.notes import COPIES, note_repair
 from documents.portable import write_whole
 
 NAME = "secret.key"
+CHECKSUM = "secret-key-checksum"  # a note, by which a changed key is told from the true one
 LOST = (
     "{file} is missing or damaged, and no automatic backup has it. The data was left as it is. Put that file back "
     "from a backup. Without one, write 50 random letters into it: votes in progress must then be held again, and "
@@ -55,9 +57,19 @@ def read_secret_key(folder: Path) -> str:
 
 
 def is_spoilt(folder: Path, *, true_key: str) -> bool:
-    """Return whether the file holds no key, or only a part of the true one. Another key was put there on purpose."""
+    """Return whether the file holds no key, a part of the true one, or another than the one that was last in use."""
     key = read_secret_key(folder)
-    return key != true_key and true_key.startswith(key)
+    return key != true_key and (true_key.startswith(key) or _was_in_use(folder, true_key))
+
+
+def checksum_of(key: str) -> str:
+    return sha256(key.encode()).hexdigest()
+
+
+def _was_in_use(folder: Path, key: str) -> bool:
+    with suppress(OSError):
+        return (folder / COPIES / CHECKSUM).read_bytes() == checksum_of(key).encode()
+    return False
 
 
 def make_secret_key(folder: Path) -> str:
@@ -71,8 +83,10 @@ def put_back(folder: Path, key: str) -> None:
 
 
 def _key_in_copies(folder: Path) -> str:
+    """Return the key that was last in use if a copy has it, or else the newest one."""
     newest_first = sorted(folder.glob(f"{COPIES}/[0-9]*"), reverse=True)
-    return next(filter(None, map(read_secret_key, filter(Path.is_dir, newest_first))), "")
+    keys = list(filter(None, map(read_secret_key, filter(Path.is_dir, newest_first))))
+    return max(keys, key=lambda key: _was_in_use(folder, key), default="")
 
 
 def _may_hold_an_office(env: environ.Env, folder: Path) -> bool:

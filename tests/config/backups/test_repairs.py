@@ -175,6 +175,28 @@ def test_a_secret_key_that_is_spoilt_while_the_site_runs_reaches_no_copy(work, d
     assert secret_key.read_secret_key(copies.latest_copy().folder) == settings.SECRET_KEY
 
 
+@with_copies
+@pytest.mark.parametrize("is_in_a_copy", [False, True])
+def test_a_secret_key_with_one_changed_letter_is_told_from_the_true_one(start, work, data, settings, is_in_a_copy):
+    settings.SECRET_KEY = SECRET
+    work()
+    folder = copies.latest_copy().folder if is_in_a_copy else data
+    (folder / "secret.key").write_text(SECRET.replace("made-up", "mode-up"))
+    assert start() == SECRET
+
+
+@with_copies
+def test_a_restored_secret_key_is_not_replaced_by_that_of_earlier_copies(start, work, data, settings, monkeypatch):
+    settings.SECRET_KEY = SECRET
+    work()
+    (unpacked := data / "unpacked").mkdir()
+    (unpacked / "secret.key").write_text("the key of the backup")
+    monkeypatch.setattr(backup, "_load_database", lambda _folder: None)
+    backup.restore(unpacked)
+    work()
+    assert start() == "the key of the backup"
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("spoilt", [NOISE, bytes(62), b""])
 def test_a_spoilt_backup_key_leads_to_replacing_it(people, signed_in, spoilt):

@@ -165,7 +165,8 @@ def present_folder() -> Path | None:
     with suppress(OSError):
         if folder.is_dir():
             return folder
-        return next((drive / folder.name for drive in other_drives() if (drive / folder.name).is_dir()), None)
+        alike = (drive / folder.name for drive in other_drives() if (drive / folder.name).is_dir())
+        return next((other for other in alike if disks.is_off_the_disk(other) is not False), None)
     return None
 
 
@@ -178,9 +179,9 @@ def missing_in(folder: Path) -> list[Copy]:
 
 
 def _holds(saved: Saved, copy: Copy) -> bool:
-    """Return whether a file is the backup of a copy, for the key in use."""
+    """Return whether a file is the unspoilt backup of a copy, for the key in use."""
     is_same_copy = saved.made_at == copy.made_at.replace(microsecond=0) and saved.copy in {copy.serial, None}
-    return is_same_copy and saved.is_complete and saved.key == mark_of(key_in_use())
+    return is_same_copy and saved.is_complete and saved.key == mark_of(key_in_use()) and saved.is_unchanged()
 
 
 def deliver_copies() -> None:
@@ -224,12 +225,14 @@ def _deliver(copy: Copy, target: Path) -> None:
     write = partial(backup.write_archive, pack=partial(copies.pack, copy))
     if copy == copies.latest_copy():
         _write_making_room(target, write)
-        return
-    try:
-        _write(target, write)
-    except OSError as error:
-        if not is_disk_full(error):
+    else:
+        try:
+            _write(target, write)
+        except OSError as error:
+            if is_disk_full(error):
+                return
             raise
+    shelf.add_checksum(target)
 
 
 def deliver_file(source: Path) -> Path:

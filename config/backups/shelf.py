@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
+from functools import lru_cache
 from hashlib import sha256
 from heapq import merge
 from operator import attrgetter
@@ -21,11 +22,14 @@ from django.utils import timezone
 from config.backups import notes, retention
 from config.backups.file import records_runs
 from config.backups.keys import key_in_use, mark_of
+from config.backups.shared_files import sha256_of
+from config.backups.working import put_in_place
 from evaluation.base.core.installation.clock import is_date_in_doubt
 
-# Up to 0.7.0 no name had a computer or a copy, and up to 0.6.0 none had a number.
+# Up to 0.7.0 no name had a computer, a copy or a checksum, and up to 0.6.0 none had a number.
 NAME = re.compile(
-    r"duty-(?P<time>\d{8}-\d{6})(-key(?P<key>\d{4})(-pc(?P<computer>[0-9a-f]{6}))?(-c(?P<copy>\d+))?(-n(?P<number>\d+))?)?"
+    r"duty-(?P<time>\d{8}-\d{6})(-key(?P<key>\d{4})(-pc(?P<computer>[0-9a-f]{6}))?(-c(?P<copy>\d+))?"
+    r"(-x(?P<checksum>[0-9a-f]{8}))?(-n(?P<number>\d+))?)?"
     r"(?P<incomplete>-incomplete)?\.tar\.gz\.age(?P<part>\.part)?"
 )
 TIME = "%Y%m%d-%H%M%S"
@@ -43,11 +47,32 @@ class Saved:
     computer: str
     copy: int | None
     is_complete: bool
+    checksum: str = ""
 
     @property
     def is_download(self) -> bool:
         """Return whether a person saved it from the browser. Such a file is never deleted."""
         return bool(self.key) and not self.number
+
+    def is_unchanged(self) -> bool:
+        """Return whether the file still has the checksum in its name, if any. It is read once after each start."""
+        if not self.checksum:
+            return True
+        with suppress(OSError):
+            status = self.path.stat()
+            return _checksum_of(self.path, status.st_size, status.st_mtime_ns) == self.checksum
+        return False
+
+
+@lru_cache
+def _checksum_of(path: Path, _size: int, _changed_at: int) -> str:
+    return sha256_of(path)[:8]
+
+
+def add_checksum(path: Path) -> None:
+    """Put the checksum of a backup that was just written into its name."""
+    start, _mark, number = path.name.rpartition("-n")
+    put_in_place(path, path.with_name(f"{start}-x{sha256_of(path)[:8]}-n{number}"))
 
 
 def this_computer() -> str:
@@ -74,6 +99,7 @@ def _read_name(path: Path) -> Saved | None:
         computer=match["computer"] or "",
         copy=int(match["copy"]) if match["copy"] else None,
         is_complete=not (match["incomplete"] or match["part"]),
+        checksum=match["checksum"] or "",
     )
 
 

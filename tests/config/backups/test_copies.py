@@ -487,6 +487,29 @@ def test_the_clerk_is_asked_about_a_place_whose_disk_is_unknown(tmp_path, clerk,
     assert ("本机磁盘之外" in clerk().get("/").text) == (answer == "no")
 
 
+@pytest.mark.parametrize("spoil", [lambda whole: whole[:1000], lambda whole: whole[:1000] + bytes(9) + whole[1009:]])
+def test_a_backup_that_was_spoilt_on_the_stick_is_written_again(stick, work, computer, spoil):
+    work(HOUR)
+    [file] = stick.iterdir()
+    file.write_bytes(spoil(file.read_bytes()))
+    computer.shift(HOUR)
+    sweep()
+    [file] = stick.iterdir()
+    with backup.unpacked(file, KEY) as folder:
+        assert deputies_in(folder / backup.SQLITE) == Deputy.objects.count()
+
+
+def test_a_former_place_on_the_same_disk_is_not_taken_for_the_stick(stick, work, clerk, tmp_path, monkeypatch):
+    (former := tmp_path / "partition" / stick.name).mkdir(parents=True)
+    monkeypatch.setattr(second_place, "other_drives", lambda: [former.parent])
+    monkeypatch.setattr(disks, "is_off_the_disk", lambda folder: False if "partition" in folder.parts else None)
+    away = stick.rename(tmp_path / "in the safe")
+    work(DAY)
+    away.rename(stick)
+    work(9 * DAY)
+    assert (list(former.iterdir()), "本机磁盘之外" in clerk().get("/").text) == ([], False)
+
+
 def test_a_new_second_place_gets_the_data_as_it_is_now(people, work, request):
     work(HOUR)
     Deputy.objects.create(congress=people.town, name="示例代表")

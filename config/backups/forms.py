@@ -128,7 +128,7 @@ class KeyForm(forms.Form):
     """Gives `key`, from its file or as typed."""
 
     unremarked = True
-    key_file = UploadField(label=_("Key file"), required=False, largest=MEGABYTE, is_secret=True)
+    key_file = UploadField(label=_("File with the backup key"), required=False, largest=MEGABYTE, is_secret=True)
     key = forms.CharField(
         label=_("Or enter the printed key"),
         help_text=_("Spaces and capitals do not matter."),

@@ -218,8 +218,8 @@ def test_phone_access_opens_and_closes_while_the_site_goes_on(used_data, sites, 
 
     wait_until(lambda: answers(https_port(port), LAPTOP))
     make_hall_certificate([LAPTOP])
-    wait_until(lambda: not (used_data / "phone-has-connected").exists() and answers(port, LAPTOP))
-    wait_until(lambda: not answers(https_port(port), LAPTOP))
+    wait_until(lambda: not (used_data / "phone-has-connected").exists() and not answers(https_port(port), LAPTOP))
+    wait_until(lambda: answers(port, LAPTOP))
     assert asks(port, "/help/", https=True) == (200, None)
     assert serves(port), "this computer stays on http"
 

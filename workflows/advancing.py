@@ -21,7 +21,7 @@ from evaluation.cycle.plan.actions.single_meetings import release_unheard, settl
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Delivery, Participation, PlanState
-from evaluation.cycle.result.models import Objection
+from evaluation.cycle.result.models import Objection, StepRecord
 from evaluation.outcomes.figures.returns.heard_below import settle_returned
 from workflows.position import follow, start_anew
 from workflows.processes import cycle_of
@@ -89,6 +89,8 @@ def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
                 affected[target.plan] |= {} if action.startswith("meeting.") else dict(of_meeting)
             case Assessment():
                 affected[target.plan][target.pk] = target.group_id
+            case StepRecord():  # it changes no deputy's to-dos
+                affected[target.step.plan] |= {}
             case Objection():
                 affected[target.result.assessment.plan][target.result.assessment_id] = target.result.assessment.group_id
             case _ if isinstance(assessment := getattr(target, "assessment", None), Assessment):

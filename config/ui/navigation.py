@@ -66,7 +66,7 @@ class Menu:
 
 @once_per_page
 def menu_of(request: HttpRequest) -> Menu:
-    """Return the menu for the current membership, in at most two queries."""
+    """Return the menu for the current membership, in two queries, and a third if the plan has own steps."""
     path = CODE.sub("/-/", request.path)
     with speaking_of(DEPUTY):  # the menu is the same on the pages of every plan
         person = MenuItem("", folded=[MenuItem(_("My account"), reverse("account"), ("/account/", "/password/"))])

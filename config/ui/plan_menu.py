@@ -17,17 +17,18 @@ from django.utils.translation import pgettext
 
 from config.ui.menu_items import MenuItem
 from evaluation.base.core.models import Todo
-from evaluation.base.core.pages.site_map import OVERVIEW, PAPERS, OptionalArea, stage_paths
+from evaluation.base.core.pages.site_map import OVERVIEW, OWN_STEPS, PAPERS, OptionalArea, stage_paths
 from evaluation.base.roster.accounts.audiences import LEADERS, MAKE_PAPERS
 from evaluation.base.roster.models import Deputy, Membership
 from evaluation.base.roster.queries.areas import holding_data, holds_data
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.own_steps.declaring import has_own_steps
 from evaluation.cycle.plan.processes import stages_of
 from evaluation.cycle.plan.queries import plans_seen_by
 from evaluation.cycle.plan.stages import DefinedStage, MenuLine
-from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR, PlanState
+from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR, Concerns, PlanState
 from evaluation.cycle.review.middleware import code_in, is_behind
 from workflows.overview.stage_progress import StageProgress, progress_of
 from workflows.overview.year import period_of_plan
@@ -60,6 +61,7 @@ class PlanMenu:
         holding: dict[str, Any] = {f"holds_{area.name}": holds_data(area, self.who.congress) for area in self.off}
         marked = own.annotate(
             is_here=is_here,
+            has_own_steps=has_own_steps(),
             year_at_work=Case(When(is_at_work, then="year")),
             has_roster=Exists(Deputy.objects.filter(congress=self.who.congress_id)),
             **holding,
@@ -119,7 +121,7 @@ class PlanMenu:
             return [MenuItem(_("Plan"), reverse("plan", args=[plan.code]), self._own(stage_paths), "doc")]
         sharing: dict[MenuLine, list[DefinedStage]] = {}
         for stage in stages_of(plan):
-            if stage.key in self.stages:
+            if stage.key in self.stages and self._is_of_interest(stage):
                 sharing.setdefault(stage.menu, []).append(stage)
         lines = [self._line(line, [stage.key for stage in stages], lists) for line, stages in sharing.items()]
         if self.who.role in LEADERS and not plan.is_single_meeting:
@@ -133,10 +135,15 @@ class PlanMenu:
             lines[0].paths += tuple(path for path in self._own(stage_paths) if path not in named)
         return lines
 
+    def _is_of_interest(self, stage: DefinedStage) -> bool:
+        """Return whether the reader gets a line for the stage. Of the office's own steps, deputies get only theirs."""
+        return self.who.role in LEADERS or not stage.menu.code or stage.concerns == Concerns.DEPUTIES
+
     def _line(self, line: MenuLine, keys: list[str], lists: Mapping[str, str]) -> MenuItem:
         progress = StageProgress.of_several([self.stages[key] for key in keys])
         own_list = next((lists[key] for key in keys if key in lists), "")
-        paths = self._own(keys, *filter(None, [own_list]))
+        is_its_page = bool(line.code) and line.code == self.code
+        paths = self._own([OWN_STEPS] if is_its_page else keys, *filter(None, [own_list]))
         if progress.open_measures:
             line = replace(line, page="progress_sheet")
         note = _note(progress, self._plan)
@@ -144,8 +151,10 @@ class PlanMenu:
 
     def _address(self, line: MenuLine, own_list: str) -> str:
         """Return the stage's page for the organiser. Others get the plan's page, their own list, or no address."""
-        may_open = self.who.role == Role.ORGANISER or line.page == "plan"
+        may_open = self.who.role == Role.ORGANISER or line.page in {"plan", "own_step"}
         address = line.url(self._plan) if may_open else own_list
+        if line.code:
+            return address
         # The code keeps this plan in the menu of a list that has all years.
         return f"{address}?plan={self._plan.code}" if address and self._plan.code not in address else address
 

@@ -80,6 +80,7 @@ from documents.facts.opinions import (
     TopicRow,
     VisitRecord,
 )
+from documents.facts.own_steps import StepTable, StepTableRow
 from documents.facts.planning import (
     Deferral,
     ImplementationPlan,
@@ -166,6 +167,7 @@ KINDS: dict[str, Kind] = {
     "rectify_plan": Kind("整改方案", RectifyPlan, Folder.RECTIFICATION, "rectification"),
     "rectify_report": Kind("整改情况报告", RectifyReport, Folder.RECTIFICATION, "rectification"),
     "rectify_ledger": Kind("整改台账", RectifyLedger, Folder.RECTIFICATION, "rectification"),
+    "step_table": Kind("环节办理情况表", StepTable, Folder.VOTE, "result"),
     "presidium_report": Kind("述职评议工作报告", PresidiumReport, Folder.UPWARD, "upward", letter=True),
     "investigation_report": Kind("调查报告", InvestigationReport, Folder.OPINION, "report"),
     "rating_rounds": Kind("历次测评结果对照表", RatingRounds, Folder.VOTE, "result"),
@@ -302,6 +304,8 @@ __all__ = [
     "SpeechRow",
     "SpokenRow",
     "StepRow",
+    "StepTable",
+    "StepTableRow",
     "SuggestionFeedback",
     "SuggestionReminder",
     "SuggestionReply",

@@ -13,6 +13,7 @@ from documents.facts.sections import Section
 from documents.placeholder import P
 from documents.statements import upward
 from documents.statements.count import WholeCount, days_words
+from documents.statements.own_steps import StepAccount
 from documents.statements.parts import PartRow
 from documents.statements.problems import ProblemCounts, problems_accounted
 from documents.statements.proceedings import meetings_held
@@ -291,6 +292,7 @@ class PresidiumReport(OfYear):
     comments: tuple[SpeechRow, ...] = ()  # the leaders' comments, with their text
     use_of_result: str = ""  # as the plan states it
     outstanding: Choice | None = None
+    own_steps: tuple[StepAccount, ...] = ()  # those on which something is recorded
     tells_substance = True
 
     @property

@@ -33,6 +33,7 @@ from documents.samples.exits import exits
 from documents.samples.hearing import hearing
 from documents.samples.lower_offices import county_report
 from documents.samples.outgoing import outgoing
+from documents.samples.own_steps import step_table
 from documents.samples.review import review
 from documents.samples.suggestions import suggestions
 
@@ -204,6 +205,6 @@ def papers() -> dict[str, Paper]:
     all_year = (*duty_year(), *exits(), *review(), *suggestions(), *outgoing(ROUND, MEETING, DAY, PLACE))
     made = {
         kind_of(paper): paper
-        for paper in (*opening, *hall(), *after(), *minutes(), *all_year, county_report(ROUND, "县"))
+        for paper in (*opening, *hall(), *after(), *minutes(), *all_year, step_table(), county_report(ROUND, "县"))
     }
     return made | {kind_of(paper): paper for paper in hearing(ROUND, MEETING, DAY, DEPUTIES, made["duty_report"])}

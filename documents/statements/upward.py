@@ -11,6 +11,7 @@ from documents.statements import commendation
 from documents.statements.count import day_words, session_fell_short
 from documents.statements.feedback import carried_opinions, referred_among, referred_opinions, written_on_ballots
 from documents.statements.notices import counted
+from documents.statements.own_steps import steps_done
 from documents.statements.parts import NUMERALS, PartRow, in_a_row, numbered, paragraphs
 from documents.statements.plan import concerned
 from documents.statements.problems import earlier_measures
@@ -75,10 +76,11 @@ def parts(report: PresidiumReport, *, with_head_counts: bool = False) -> tuple[P
         basics = _who_reported(report) + coverage + _prepared(report) + came + _guests(report)
         results = (f"评议和{words.vote}情况", _hearing(report, cast))
         account = "" if report.substance.opinions and not (report.has_list or report.stated.problems) else account
+    basics += _deliveries(report) + _pending(report)
     use, steps = use_of_results(report), report.text_of("next_steps")
     return numbered(
         (
-            ("基本情况", paragraphs(basics + _deliveries(report) + _pending(report), _changes_to_the_list(report))),
+            ("基本情况", paragraphs(basics, _changes_to_the_list(report), steps_done(report.own_steps, words))),
             ("主要做法", report.text_of("methods")),
             (f"{words.noun}{words.duty}情况", _work_done(report)),
             results,

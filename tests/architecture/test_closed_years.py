@@ -95,6 +95,8 @@ OUTLIVES = {
     # so does the deputy's word on a result, and the correction of a tally; the bundle stays as it is
     "feed_back", "announce_results", "acknowledge_result", "raise_objection", "answer_objection", "record_reply",
     "take_back_acknowledgement", "take_back_objection", "take_back_feedback", "correct_tally",
+    # and so do the steps that the office added; tests/workflows/test_own_steps.py has the limits
+    "own_step",
     # and so does an opinion that was not released; tests/evaluation/cycle/opinion/test_outstanding.py has the limits
     "refer_opinion", "set_aside_opinion", "put_back_opinion",
 }  # fmt: skip

@@ -21,7 +21,7 @@ from tests.year import Year
 pytestmark = [pytest.mark.sweep, pytest.mark.first]
 LARGEST = 100 * 1024  # bytes of HTML
 QUERIES = 25  # a page with a query for each row has more in the rehearsed year
-OF_THE_MENU = 2  # the plans, and the stages of the current one
+OF_THE_MENU = 3  # the plans, the stages of the current one, and its own steps
 # Excel files that sum up a whole year; a worker makes those of a large one
 OF_A_YEAR = {"figures as Excel": 35, "own_return as Excel": 35, "export_archive_index": 40}
 # pages that gather a whole paper, and the two lists with everybody's points, which count anew if they are behind

@@ -16,7 +16,7 @@ ALL = "\n".join(SHEETS.values())
 SURFACES = ("booth", "wall", "wall_votes")
 COLOUR = re.compile(r"(?:#[0-9a-f]{3,8}\b|(?:rgb|hsl|oklch)a?\(| (?:white|black|red|green|blue|gr[ae]y)(?=[ ;,])).*;")
 # classes that Python or django-tables2 writes
-FROM_CODE = {"dot", "exact", "friendly", "i", "tally", "qr", "orderable", "task", "gate", "event"}
+FROM_CODE = {"dot", "exact", "friendly", "i", "tally", "qr", "orderable"}
 
 
 def test_only_the_booth_and_the_hall_screen_have_sheets_of_their_own() -> None:

@@ -12,13 +12,13 @@ pytestmark = pytest.mark.django_db(transaction=True)
 A4 = {"width": 640, "height": 960}  # px inside the margins
 
 
-def test_the_drawing_of_the_year_fits_the_sheet(people: People, desk: Opens) -> None:
+def test_the_timeline_of_the_plan_fits_the_sheet(people: People, desk: Opens) -> None:
     plan = report_being_written(people).plan
-    page = desk(people.insider).opens(f"/year/{plan.code}/").page
+    page = desk(people.insider).opens(f"/plans/{plan.code}/").page
     page.set_viewport_size(A4)  # type: ignore[arg-type]
     page.emulate_media(media="print")
     page.evaluate("dispatchEvent(new Event('beforeprint'))")
-    drawing = page.locator("svg.process")
+    drawing = page.locator("table.schedule")
     box = drawing.bounding_box()
     assert box is not None
     assert box["x"] + box["width"] <= A4["width"]

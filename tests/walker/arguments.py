@@ -67,6 +67,7 @@ from evaluation.cycle.plan.actions import (
 )
 from evaluation.cycle.plan.actions.bare_names import TypedName
 from evaluation.cycle.plan.actions.single_meetings import joinable_years
+from evaluation.cycle.plan.own_steps.actions import StepTerms, add_own_step, change_own_step
 from evaluation.cycle.plan.selection.matching import bare_names, free_mandates
 from evaluation.cycle.rectification.actions.deciding import decide_problem
 from evaluation.cycle.rectification.actions.items import confirm_item
@@ -357,6 +358,8 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         add_comments: {"comments": lambda _row: [VoterRemark(text="多走访", state="unread")]},
         import_opinions: {"rows": []},
         assessments.add_assessment: {"name": "路增补"},
+        add_own_step: {"terms": lambda row: StepTerms(f"鉴定{row.own_steps.count()}", "meeting")},
+        change_own_step: {"terms": StepTerms("选民座谈会", "meeting")},
         editing.add_step: {"name": "report_upward"},
         editing.drop_step: {"name": "report_upward"},
         single_meetings.join_year: {"year": lambda row: joinable_years(row).last() or row},

@@ -33,13 +33,13 @@ from evaluation.cycle.archive.models import KeptCopy, Paper, Supplement, UpwardR
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.actions.bare_names import TypedName, add_name
 from evaluation.cycle.plan.actions.single_meetings import create_meeting_plan, join_year
-from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.models import Assessment, OwnStep, Plan
 from evaluation.cycle.plan.steps import write_steps
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.report.actions import add_original, extend_report, return_report, submit_report, waive_revision
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.result.actions import feed_back, make_results, raise_objection
-from evaluation.cycle.result.models import Publication, Result, Talk
+from evaluation.cycle.result.models import Publication, Result, StepRecord, Talk
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from evaluation.cycle.review.actions import start_review
 from evaluation.cycle.review.models import RecordedStep
@@ -122,6 +122,20 @@ class World(Cycle):
     @cached_property
     def talk(self) -> Talk:
         return self.acknowledged_on_paper.talks.create(day=self.today, talked_by="何清", summary="已约谈", by=self.by)
+
+    @cached_property
+    def own_step(self) -> OwnStep:
+        return self.plan.own_steps.create(number=8, name="座谈会", after="meeting", concerns="office")
+
+    @cached_property
+    def ended_own_step(self) -> OwnStep:
+        ended = {"ended_on": self.today, "ended_because": "不再举行"}
+        return self._make_plan().own_steps.create(number=1, name="培训", after="meeting", concerns="office", **ended)
+
+    @cached_property
+    def step_record(self) -> StepRecord:
+        step = self._make_plan().own_steps.create(number=1, name="动员会", after="deployment", concerns="office")
+        return step.records.create(day=self.today, by=self.by)
 
     @cached_property
     def publication(self) -> Publication:

@@ -30,8 +30,9 @@ def committed(django_capture_on_commit_callbacks: Callable[..., AbstractContextM
 @pytest.fixture
 @replayed
 def town_plan(people: People, committed: Committed) -> Plan:
-    """The town's plan under way: one deputy in each of two groups."""
+    """The town's plan under way: one deputy in each of two groups. It has only the stages of the flow."""
     plan = create_plan(congress=people.town, scheme="town", year=2026, by=people.insider)
+    plan.own_steps.all().delete()
     _want_objections_and_sign_off(plan)
     choose_deputies(plan=plan, mandates=[people.deputy_mandate, people.other_mandate], by=people.insider)
     with committed():

@@ -46,11 +46,9 @@ from voting.models import Credential, Poll, PollEvent
 from voting.models.ballot import SignedBook
 from voting.queries.figures import printings, turnout
 from voting.queries.results import tally
-from workflows.flows import CycleFlow
 from workflows.jobs.runners.pruning import delete_what_is_over
-from workflows.overview.chart import draw
 from workflows.overview.inbox import lines, todos_of
-from workflows.processes import cycle_of
+from workflows.overview.stage_progress import progress_of
 from workflows.rehearsal import names, problems
 from workflows.rehearsal.texts import SPOKEN
 from workflows.rehearsal.year import NONE, play_year
@@ -216,7 +214,7 @@ def test_pruning_changes_no_figure_no_paper_and_no_byte_of_the_archive(months_la
 
     def everything() -> tuple[object, ...]:
         votes = [read(poll) for poll in Poll.objects.order_by("pk") for read in readers]
-        shown = count_papers([plan]), texts_of(plan), draw(CycleFlow, cycle_of(plan))
+        shown = count_papers([plan]), texts_of(plan), progress_of(Plan.objects.get(pk=plan.pk), plan.published_by)
         return votes, shown, [(entry.name, b"".join(entry.content())) for entry in bundle_entries(plan)]
 
     before, rows = everything(), {model: model.objects.count() for model in models}

@@ -16,7 +16,7 @@ from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.plan.actions.ending import finish_plan
 from evaluation.cycle.plan.stages import DefinedStage, Inclusion, MenuLine, Wording
-from evaluation.cycle.plan.states import Process, Stage
+from evaluation.cycle.plan.states import Concerns, Process, Stage
 from evaluation.cycle.plan.todos import waived_on_paper
 from evaluation.cycle.rectification import todos as rectification
 from evaluation.cycle.report import todos as report
@@ -56,6 +56,7 @@ INVESTIGATION = DefinedStage(
     _("Investigation"),
     MenuLine(_("Investigation"), "review"),
     Wording("调查研究", "组织调查，形成调查报告。"),
+    concerns=Concerns.DEPUTIES,
     done_on=partial(_recorded_on, ReviewStep.INVESTIGATION),
 )
 OPINIONS = replace(stages.OPINIONS, done_on=partial(_recorded_on, ReviewStep.OPINIONS))
@@ -73,6 +74,7 @@ RATING_AGAIN = DefinedStage(
     _("Second rating"),
     MenuLine(_("Second rating"), "review"),
     Wording("再次{w.vote}", "对{w.vote}未通过的，听取整改情况报告，再次进行{w.vote}。"),
+    concerns=Concerns.POOR,
     not_before=Stage.RECTIFICATION,
     done_on=_rated_again_on,
 )

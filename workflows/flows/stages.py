@@ -12,7 +12,7 @@ from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.opinion.models import CollectionClosing
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.stages import DefinedStage, MenuLine, Wording
-from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.states import Concerns, Stage
 from evaluation.cycle.rectification import transitions as rectification
 from evaluation.cycle.rectification.models import ListClosing
 from evaluation.cycle.report.models import ReportReview, ReportVersion
@@ -34,6 +34,7 @@ DRAFTING = DefinedStage(
     _("Report writing"),
     _REPORTS,
     Wording("撰写报告", "{w.party}撰写书面{w.report}并按时上交。"),
+    concerns=Concerns.DEPUTIES,
     needs_dates=True,
     done_on=lambda: day_of_latest(
         ReportVersion.objects.filter(report__assessment__plan=PLAN, submitted=True), "saved_at"
@@ -45,6 +46,7 @@ REVIEW = DefinedStage(
     _("Report review"),
     _REPORTS,
     Wording("审核报告", "审核{w.report}，提出修改意见。"),
+    concerns=Concerns.DEPUTIES,
     not_before=Stage.DRAFTING,
     done_on=lambda: day_of_latest(
         ReportReview.objects.filter(version__report__assessment__plan=PLAN, accepted=True), "at"
@@ -56,6 +58,7 @@ OPINIONS = DefinedStage(
     _("Opinion collection"),
     MenuLine(_("Opinion collection"), "opinion_sheet"),
     Wording("征求意见", "通过{channels}等形式征求{asked}意见建议。"),
+    concerns=Concerns.DEPUTIES,
     needs_dates=True,
     done_on=lambda: day_of_latest(
         CollectionClosing.objects.filter(assessment__plan=PLAN, reopened_at=None), "closed_at"
@@ -74,6 +77,7 @@ MEETING = DefinedStage(
     _("Report and evaluation meeting"),
     MenuLine(_("Evaluation meetings"), "meetings", takes_code=False),
     Wording("{w.review}", "召开{meeting}，听取{w.oral}，提问{debate}，进行无记名{w.vote}。"),
+    concerns=Concerns.DEPUTIES,
     needs_dates=True,
     done_on=_met_on,
 )
@@ -83,6 +87,7 @@ FEEDBACK = DefinedStage(
     _("Feedback"),
     MenuLine(_("Feedback"), "telling_sheet"),
     Wording("反馈结果", "向{concerned}反馈{w.vote}结果和{debate}意见。"),
+    concerns=Concerns.DEPUTIES,
     done_on=lambda: Coalesce(
         latest_date(Handover.objects.filter(result__assessment__plan=PLAN), "day"),
         day_of_latest(Result.objects.filter(assessment__plan=PLAN), "notified_at"),
@@ -103,6 +108,7 @@ RECTIFICATION = DefinedStage(
     _("Rectification"),
     MenuLine(_("Rectification"), "measures_sheet"),
     Wording("整改提高", "针对问题制定{measures}。"),
+    concerns=Concerns.DEPUTIES,
     needs_dates=True,
     done_on=_rectified_on,
 )

@@ -1,16 +1,28 @@
-"""How far each stage of a plan has come, as one reader's menu shows it. One query reads all stages."""
+"""How far each stage of a plan has come, as one reader's menu shows it. One query reads the flow's stages.
 
-from collections.abc import Sequence
+Another reads the office's own steps, if the plan has any.
+"""
+
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Prefetch, Subquery, prefetch_related_objects
+from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet, Subquery, prefetch_related_objects
+from django.utils.translation import gettext as _
 
+from evaluation.base.core.models import Todo
 from evaluation.base.core.todos import owed
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.archive.queries import without_result
+from evaluation.cycle.plan.models import OwnStep, Plan
+from evaluation.cycle.plan.own_steps.declaring import order_of, own_steps_of
 from evaluation.cycle.plan.queries import OVERSEEING
+from evaluation.cycle.plan.states import Concerns
+from evaluation.cycle.result.follow_up.queries import TOLD
+from evaluation.cycle.result.models import Result, StepRecord
+from evaluation.cycle.result.own_steps.todos import RECORD
+from evaluation.cycle.result.queries import RECEIVING
 from workflows.overview.inbox import asked_for
 from workflows.overview.year import Year, dated_steps, of_the_stage
 
@@ -59,7 +71,54 @@ def progress_of(plan: Plan, reader: Membership) -> dict[str, StageProgress]:
     year = Year(plan, reader, {step.stage for step in taken if step.has_todos})
     first_steps = {step.stage: step for step in reversed(taken)}
     seen = _of_everybody if reader.role in OVERSEEING else _of_the_reader
-    return {stage: seen(year, first_steps[stage]) for stage in year.listed}
+    progress = {stage: seen(year, first_steps[stage]) for stage in year.listed}
+    return progress | _of_own_steps(year, progress)
+
+
+def _of_own_steps(year: Year, shipped: Mapping[str, StageProgress]) -> dict[str, StageProgress]:
+    """Return the progress of the office's own steps. One for poor results is only for readers of results."""
+    plan, reader = year.plan, year.reader
+    if not getattr(plan, "has_own_steps", True):
+        return {}
+    prefetch_related_objects([plan], Prefetch("own_steps", _own_steps_with_days()))
+    steps: dict[str, Any] = {step.key: step for step in own_steps_of(plan)}
+    reads_results = year.inside and reader.role in RECEIVING
+    progress, earlier = {}, "done"
+    for key in order_of(plan, list(steps.values())):
+        if key in shipped:
+            earlier = shipped[key].state
+        elif key in steps and (reads_results or steps[key].concerns != Concerns.POOR):
+            own = _of_own_step(steps[key], earlier, year.today)
+            progress[key] = replace(own, state="now", day=None) if own.state == "late" and not reads_results else own
+    return progress
+
+
+def _own_steps_with_days() -> QuerySet[OwnStep]:
+    asked = Todo.objects.filter(kind=RECORD.name, subject_type="plan.ownstep", subject_id=OuterRef("pk"))
+    unheard = without_result().filter(plan=OuterRef("plan"))
+    untold = Result.objects.filter(~TOLD, assessment__plan=OuterRef("plan"))
+    return OwnStep.objects.annotate(
+        is_asked=Exists(asked),
+        first_due=Subquery(asked.values("due_on")[:1]),
+        done_on=Subquery(StepRecord.objects.filter(step=OuterRef("pk")).order_by("-day").values("day")[:1]),
+        may_concern_more=Q(concerns=Concerns.POOR) & (Q(Exists(unheard)) | Q(Exists(untold))),
+    )
+
+
+def _of_own_step(step: Any, earlier: str, today: date) -> StageProgress:
+    """Return the progress of one step. `earlier` is the state of the flow's stage before it."""
+    if step.ended_on:
+        return StageProgress("done", step.ended_on, note=_("Step ended"))
+    if step.is_asked and step.first_due and step.first_due < today:
+        return StageProgress("late", step.first_due)
+    if step.is_asked or step.may_concern_more:
+        has_begun = step.done_on or (step.is_asked and earlier != "next")
+        return StageProgress("now" if has_begun else "next", step.first_due or step.due_on)
+    if step.done_on:
+        return StageProgress("done", step.done_on)
+    if step.concerns == Concerns.POOR:
+        return StageProgress("done", None, note=_("Concerns nobody"))
+    return StageProgress("next", step.due_on)
 
 
 def _of_everybody(year: Year, step: Any) -> StageProgress:

@@ -24,6 +24,7 @@ from evaluation.base.roster.states import Level, Role
 from evaluation.base.roster.transitions import CREATE_CONGRESS
 from evaluation.base.roster.views.keepers import administrator_of, backup_keeper_of
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.own_steps.declaring import has_own_steps
 from evaluation.cycle.plan.queries import has_joined, plans_seen_by, running_plan
 from evaluation.cycle.plan.states import NO_YEAR, PlanState
 from evaluation.cycle.plan.transitions import REMIND
@@ -31,10 +32,8 @@ from evaluation.cycle.review.queries import reviews_visible_to
 from evaluation.cycle.single.presenters import home_card
 from evaluation.outcomes.figures.county.presenters import READERS_OF_RETURNS, SumPage
 from evaluation.outcomes.figures.returns.years import years_of
-from workflows.definitions import flow_of
 from workflows.deployment import is_deploying, unfinished_deployment
 from workflows.health import health_checks, overdue_backup, slow_checks
-from workflows.overview.chart import draw
 from workflows.overview.confirming_date import clock_facts
 from workflows.overview.desk import desks_of, stage_links
 from workflows.overview.health_of_documents import document_checks
@@ -51,7 +50,6 @@ from workflows.overview.tables import SubordinatesTable, YearTable
 from workflows.overview.year import Year, stages_asked, steps_with_days
 from workflows.overview.year_charts import YearCharts
 from workflows.overview.year_page import YearPage
-from workflows.processes import tasks_of
 
 
 @require_safe
@@ -131,7 +129,9 @@ def plan_of(request: MemberRequest, code: str) -> Plan:
         raise Http404
     reminds = REMIND.flag(request.membership)  # whether to show the reminder button
     plans = plans_seen_by(request.membership).select_related("term")
-    plans = plans.annotate(reminds=reminds, is_deploying=is_deploying(), has_joined=has_joined())
+    plans = plans.annotate(
+        reminds=reminds, is_deploying=is_deploying(), has_joined=has_joined(), has_own_steps=has_own_steps()
+    )
     return get_object_or_404(plans, code=code)
 
 
@@ -197,7 +197,6 @@ def year_of(request: MemberRequest, code: str) -> HttpResponse:
         "year": shown,
         "to_chase": to_chase(dated, request.membership) if dated else 0,
         "plan": plan,
-        "drawing": draw(flow_of(plan), tasks=tasks_of(plan), without=shown.lacking_steps),
     }
     return render_list(request, YearTable(shown), "workflows/year.html", facts)
 

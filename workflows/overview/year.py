@@ -35,7 +35,7 @@ from evaluation.cycle.rectification.todos import FOR_MEASURES, outlasting_the_st
 from evaluation.cycle.report import todos as report_todos
 from evaluation.cycle.result.raised_counts import number_counted
 from evaluation.cycle.result.work_deadline import rectification_ends
-from workflows.definitions import flow_of, steps_in, unrecorded
+from workflows.definitions import flow_of, unrecorded
 from workflows.graph import nodes_before
 from workflows.kinds import PRIVATE, kinds
 from workflows.overview.chat_texts import REPORTS
@@ -150,11 +150,6 @@ class Year:
         """Return the stages to show. A sealed year omits steps that were added to the flow after it was sealed."""
         later = {step.stage for step in unrecorded(self.plan)} if self.plan.state in SEALED else ()
         return [stage for stage in listed_stages(self.plan) if stage not in later]
-
-    @property
-    def lacking_steps(self) -> set[str]:
-        """Return the names of the flow's steps that the plan's rules leave out."""
-        return {step.name for step in steps_in(flow_of(self.plan)) if not step.applies(self.rules)}
 
     @property
     def stages_left_out(self) -> list[str]:

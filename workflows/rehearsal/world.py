@@ -33,6 +33,7 @@ from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.plan.selection.proposal import eligible, proposed_mandates
 from evaluation.cycle.plan.stages import STAGES_ON_OFFER
 from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.result.own_steps.actions import record_step
 from workflows.rehearsal import names, texts
 from workflows.rehearsal.clock import Clock
 from workflows.rehearsal.mishaps import Mishap, Mishaps, mandate_of
@@ -183,6 +184,8 @@ def draw_up(world: World, year: int, *, most: int | None = None) -> None:
     record_approval(plan=plan, body=approving_body(plan), decided_on=decided_on, by=by)
     done = _done_on_paper(world, plan) if late else None
     world.plan = publish_plan(plan=plan, reason="；".join(world.left_out), on_paper=done, by=by)
+    for step in world.plan.own_steps.all():  # the town's mobilisation meeting
+        record_step(step=step, day=timezone.localdate(), by=by)
     if late:
         world.mishaps.note(Mishap.LATE_START)
     if world.mishaps.keys:

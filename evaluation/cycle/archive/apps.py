@@ -20,6 +20,7 @@ class ArchiveConfig(AppConfig):
         """Each app registers its papers in its `catalogue.py`. Settled rectification asks for its supplement."""
         from evaluation.cycle.archive.actions.copies import compare_before_meeting, note_another_day  # noqa: PLC0415
         from evaluation.cycle.archive.actions.second_reports import ask_for_second_supplement  # noqa: PLC0415
+        from evaluation.cycle.archive.actions.step_supplements import ask_for_step_supplement  # noqa: PLC0415
         from evaluation.cycle.archive.actions.supplements import ask_for_supplement  # noqa: PLC0415 - needs the models
         from evaluation.cycle.archive.comparing.outdated import to_print_again  # noqa: PLC0415
         from evaluation.cycle.archive.letters.outgoing import final_file, issued_file  # noqa: PLC0415
@@ -51,5 +52,6 @@ class ArchiveConfig(AppConfig):
         post_migrate.connect(after_upgrade, sender=self)
         event_logged.connect(ask_for_supplement)
         event_logged.connect(ask_for_second_supplement)
+        event_logged.connect(ask_for_step_supplement)
         event_logged.connect(keep_after_action)
         event_logged.connect(ask_for_comparison)

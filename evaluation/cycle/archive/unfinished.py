@@ -25,6 +25,7 @@ from evaluation.cycle.opinion.outstanding import still_collecting, still_waiting
 from evaluation.cycle.opinion.queries import TO_CARRY, deputy_in_office, released
 from evaluation.cycle.opinion.states import TO_BE_READ, Channel
 from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.own_steps.declaring import own_steps_of
 from evaluation.cycle.plan.queries import rules_of, taking_part
 from evaluation.cycle.plan.states import Participation, Stage
 from evaluation.cycle.plan.steps import has_step
@@ -41,6 +42,8 @@ from evaluation.cycle.report.states import ReportState
 from evaluation.cycle.result import todos as result
 from evaluation.cycle.result.letters import unrated_with_letter
 from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.own_steps.parts import open_parts
+from evaluation.cycle.result.own_steps.todos import RECORD as RECORD_OWN_STEP
 from evaluation.cycle.result.queries import awaits_first_letter, last_day_to_object, letter_follows
 from evaluation.cycle.result.raised.gathering import spoken
 from evaluation.cycle.result.states import ResultState
@@ -160,7 +163,9 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
     too_late = _("%(waiting)s. Read them first: after sealing they can only be referred or set aside.")
     unread = [too_late % {"waiting": line} for line in still_waiting(plan.assessments.all())]
     continuing = [*still_heard(plan), *unread, *_opinions_to_carry(plan), *going_on(plan, reader), *planning, *others]
-    return Unfinished(first, running, still_owed(plan) + continuing + _left_undecided(plan), pages)
+    return Unfinished(
+        first, running, still_owed(plan) + continuing + _left_undecided(plan) + _open_own_steps(plan), pages
+    )
 
 
 def _owes_revision() -> Exists:
@@ -181,6 +186,12 @@ def still_owed(plan: Plan) -> list[str]:
         (result.TELL_AGAIN.title, [name for name, _returned, corrected in rows if corrected]),
     )
     return [_line(what, dict.fromkeys(names)) for what, names in lists if names]
+
+
+def _open_own_steps(plan: Plan) -> list[str]:
+    """Return a line about the office's own steps that are not finished, or none."""
+    names = [step.name for step in own_steps_of(plan) if open_parts(step)]
+    return [labelled(RECORD_OWN_STEP.title, join_words(names))] if names else []
 
 
 def _left_undecided(plan: Plan) -> list[str]:

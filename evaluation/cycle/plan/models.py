@@ -10,7 +10,16 @@ from evaluation.base.roster.models import Congress, Department, DeputyGroup, Man
 from evaluation.base.roster.seats.holding import TERM_ENDED
 from evaluation.base.roster.stroke_field import StrokesField
 from evaluation.cycle.plan.parameters import Rules
-from evaluation.cycle.plan.states import NO_YEAR, Delivery, Participation, PlanState, Process, Stage, SubjectKind
+from evaluation.cycle.plan.states import (
+    NO_YEAR,
+    Concerns,
+    Delivery,
+    Participation,
+    PlanState,
+    Process,
+    Stage,
+    SubjectKind,
+)
 from evaluation.cycle.plan.subjects import KINDS, Subject
 
 # Selects the plans of second reports; see `Plan.is_second_report`.
@@ -141,6 +150,52 @@ class StepHold(models.Model):
 
     def __str__(self) -> str:
         return f"{self.step} {self.round}"
+
+
+class OwnStep(models.Model):
+    """A step that an office added to its plan (自定环节). `own_steps.declaring` turns it into a `DefinedStage`.
+
+    Its last day is `due_on`, or is counted from a stage by `months` or `days`, or there is none.
+    """
+
+    code = CodeField()
+    plan = models.ForeignKey(Plan, models.CASCADE, related_name="own_steps", db_index=False)
+    number = models.PositiveSmallIntegerField()  # within its plan; a copy of the plan keeps it
+    name = models.CharField(max_length=20)
+    after = models.CharField(max_length=40)  # the key of the stage that it follows, which may be another own step
+    concerns = models.CharField(max_length=10, choices=Concerns)
+    due_on = models.DateField(null=True, blank=True)
+    counted_from = models.CharField(max_length=40, blank=True)  # the key of the meeting or of the feedback
+    months = models.SmallIntegerField(default=0)  # negative: before that stage
+    days = models.SmallIntegerField(default=0)
+    outcomes = models.JSONField(default=list)  # the texts to choose from, the best first
+    source = models.TextField(blank=True)  # the clause of the scheme that asks for it
+    ended_on = models.DateField(null=True, blank=True)
+    ended_because = models.CharField(max_length=200, blank=True)
+
+    class Meta:
+        ordering = ["number"]
+        constraints = [
+            models.UniqueConstraint(fields=["plan", "number"], name="own_step_once"),
+            models.CheckConstraint(condition=Q(due_on=None) | Q(counted_from=""), name="own_step_one_deadline"),
+        ]
+
+    def __str__(self) -> str:
+        return self.name
+
+    @property
+    def key(self) -> str:
+        """Return its key among the stages of its plan."""
+        return f"own_{self.number}"
+
+    @property
+    def paper_key(self) -> str:
+        """Return the key of its table among the papers of its plan."""
+        return f"step_table-{self.number}"
+
+    @property
+    def is_per_deputy(self) -> bool:
+        return self.concerns in {Concerns.DEPUTIES, Concerns.POOR}
 
 
 class ContentItem(models.Model):

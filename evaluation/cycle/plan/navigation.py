@@ -5,6 +5,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.vocabulary import DEPUTY
 from evaluation.base.core.pages.site_map import (
     EVALUATION,
+    OWN_STEPS,
     Chapter,
     Hit,
     add_guide,
@@ -44,5 +45,6 @@ def hit(assessment: Assessment) -> Hit:
 add_search(_("Reporting deputies"), "list_plans", deputies, hit, order=15)
 add_search(_("Review subjects and candidate projects"), "list_plans", other_subjects, hit, order=16)
 add_menu_entry(EVALUATION, "list_plans", _("Plans"), LEADERS, order=20)
-add_guide(Chapter.EVALUATION, "draw-up-a-plan", order=10, paths=["plans"])
+add_guide(Chapter.EVALUATION, "draw-up-a-plan", order=10, paths=["plans", "steps"])
 link_stage(Stage.DEPLOYMENT, paths=["plans/-"])
+link_stage(OWN_STEPS, paths=["steps/-"])

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from django.utils.functional import Promise
 
 from evaluation.cycle.plan.hooks import DEFINITIONS
+from evaluation.cycle.plan.own_steps.declaring import with_own_steps
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.stages import DefinedStage
 
@@ -56,9 +57,9 @@ def stages_under(rules: Rules, process: str) -> list[DefinedStage]:
 
 
 def stages_of(plan: Plan) -> list[DefinedStage]:
-    """Return the stages that the plan lists, in their order, without a query.
+    """Return the stages that the plan lists, in their order, with the office's own steps among them.
 
     Those that the office adds with a button are included, whether or not it has pressed the button.
     """
     listed = {step.stage for step in defined_steps(plan.process, Rules.of(plan.parameters)) if step.is_listed}
-    return [stage for key, stage in DEFINITIONS[plan.process].stages.items() if key in listed]
+    return with_own_steps(plan, [stage for key, stage in DEFINITIONS[plan.process].stages.items() if key in listed])

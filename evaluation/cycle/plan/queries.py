@@ -232,8 +232,11 @@ def frozen_facts(plan: Plan) -> dict[str, Any]:
     """What publishing freezes, as plain values; its canonical JSON is what the digest is of."""
     assessments = plan.assessments.select_related("mandate__deputy").order_by("order", "pk")
     written = [about.code for about in assessments if about.delivery == Delivery.WRITTEN]
+    terms = ("name", "after", "concerns", "due_on", "counted_from", "months", "days", "outcomes")
+    steps = [list(map(str, step)) for step in plan.own_steps.values_list(*terms)]
     return {
         **({"written": written} if written else {}),
+        **({"own_steps": steps} if steps else {}),
         "congress": plan.congress.code,
         "year": plan.year,
         "scheme": plan.scheme,

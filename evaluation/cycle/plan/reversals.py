@@ -8,6 +8,7 @@ from evaluation.cycle.plan.actions.ending import delete_plan, restore_plan
 from evaluation.cycle.plan.actions.publishing import unpublish_plan
 from evaluation.cycle.plan.actions.single_meetings import leave_year
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.own_steps.actions import delete_own_step, end_own_step, restore_own_step
 
 
 def _page_of_meeting(plan: Plan) -> str:
@@ -43,5 +44,27 @@ register(
         _("Restore plan"),
         _("The plan goes on where it was, with everything that was entered. Its to-dos come back."),
         page=page_by_code("plan"),
+    ),
+)
+
+register(
+    Reversal(
+        delete_own_step,
+        _("Delete step"),
+        _("The step leaves the plan, the menu and the to-dos."),
+        page=page_by_code("own_step"),
+        then=lambda step: reverse("plan", args=[step.plan.code]),
+    ),
+    Reversal(
+        end_own_step,
+        _("End step"),
+        _("The office is no longer asked for this step. What is recorded on it stays."),
+        page=page_by_code("own_step"),
+    ),
+    Reversal(
+        restore_own_step,
+        _("Restore step"),
+        _("The office is asked again for what is still open."),
+        page=page_by_code("own_step"),
     ),
 )

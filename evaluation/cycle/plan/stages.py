@@ -1,5 +1,7 @@
 """The declaration of a stage. The flows in `workflows/flows` declare the stages, and every other module reads them.
 
+A step that an office adds to its plan is declared in the same way, by `own_steps.declaring`.
+
 A declaration is plain data. Nothing here makes a query.
 """
 
@@ -16,7 +18,7 @@ from django.utils.functional import Promise
 
 from evaluation.base.cases.deadlines import months_after
 from evaluation.cycle.plan.hooks import DEFINITIONS
-from evaluation.cycle.plan.states import Process, Stage
+from evaluation.cycle.plan.states import Concerns, Process, Stage
 
 if TYPE_CHECKING:
     from evaluation.cycle.plan.models import Plan
@@ -30,9 +32,10 @@ class MenuLine:
     label: Promise | str
     page: str  # a URL name
     takes_code: bool = True  # whether the page's address holds the plan's code
+    code: str = ""  # of an office's own step, whose address holds it instead of the plan's
 
     def url(self, plan: Plan) -> str:
-        return reverse(self.page, args=[plan.code] if self.takes_code else [])
+        return reverse(self.page, args=[self.code or plan.code] if self.takes_code else [])
 
 
 class Inclusion(Enum):
@@ -45,7 +48,7 @@ class Inclusion(Enum):
 
 @dataclass(frozen=True, slots=True)
 class After:
-    """A deadline that is counted from the day on which an earlier stage was done."""
+    """A deadline that is counted from the day on which another stage was done. Negative numbers count back."""
 
     stage: str
     months: int = 0
@@ -53,6 +56,10 @@ class After:
 
     def counted_from(self, day: date) -> date:
         return months_after(day, self.months) + timedelta(days=self.days)
+
+    @property
+    def is_before(self) -> bool:
+        return self.months < 0 or self.days < 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,6 +76,7 @@ class DefinedStage:
 
     - `key` is stored in rows, so it never changes. It has at most 40 characters.
     - `wording` is its row in the plan's paper. Without it the paper uses the title.
+    - `concerns` says whom it is done for.
     - `needs_dates` keeps a plan from being published until the stage has dates.
     - `due` is its deadline in a plan that gives it no dates.
     - `not_before` names the earlier stage before which it may not be dated. Nothing follows from that if the named
@@ -84,6 +92,7 @@ class DefinedStage:
     menu: MenuLine
     wording: Wording | None = None
     inclusion: Inclusion = Inclusion.ALWAYS
+    concerns: Concerns = Concerns.OFFICE
     needs_dates: bool = False
     due: After | None = None
     not_before: str = Stage.MEETING

@@ -52,6 +52,15 @@ class Stage(StrEnum):
     REVIEW = "review"
 
 
+class Concerns(TextChoices):
+    """Whom a stage concerns."""
+
+    OFFICE = "office", _("The office, once")
+    GROUPS = "groups", _("Each group")
+    DEPUTIES = "deputies", _("Each reporting deputy")
+    POOR = "poor", _("Those with a poor result")
+
+
 class SubjectKind(TextChoices):
     """What an assessment is about; `subjects.py` has a class for each."""
 

@@ -1,5 +1,6 @@
 from django.urls import path
 
+from evaluation.cycle.plan.own_steps import views as own_steps
 from evaluation.cycle.plan.views import delivery, deputies, editing, grading_page, reading, scheme_text, stages
 
 urlpatterns = [
@@ -26,6 +27,8 @@ urlpatterns = [
     path("reporting/<slug:code>/unlink/", deputies.untie_name, name="untie_name"),
     path("plans/<slug:code>/steps/", stages.add_step, name="add_step"),
     path("plans/<slug:code>/steps/drop/", stages.drop_step, name="drop_step"),
+    path("plans/<slug:code>/steps/new/", own_steps.add_own_step, name="add_own_step"),
+    path("steps/<slug:code>/change/", own_steps.change_own_step, name="change_own_step"),
     path("plans/<slug:code>/amend/grading/", grading_page.amend_grading, name="amend_grading"),
     path("plans/<slug:code>/amend/ballot/", grading_page.amend_ballot, name="amend_ballot"),
     path("plans/<slug:code>/copy/", editing.copy_plan, name="copy_plan"),

@@ -13,6 +13,7 @@ from evaluation.cycle.meeting.queries import remarks_at, rules_of
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.own_steps.declaring import own_steps_of
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.papers.registry import (
     Entry,
@@ -22,9 +23,10 @@ from evaluation.cycle.plan.papers.registry import (
     meeting_papers,
     plan_papers,
 )
-from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.states import IN_FORCE, Stage
 from evaluation.cycle.result.letters import letters_of, unrated_with_letter
 from evaluation.cycle.result.models import Result, VoterRemark
+from evaluation.cycle.result.own_steps.papers import step_table
 from evaluation.cycle.result.papers.outgoing import (
     chosen_projects,
     cover_letter,
@@ -82,6 +84,12 @@ def brief_of_all_meetings(plan: Plan) -> Iterator[Entry]:
         held = list(plan.meetings.filter(state=MeetingState.CLOSED, adds_to=None).order_by("starts_at", "pk"))
         if len(held) > 1:
             yield Entry("news_brief", "news_brief", "", partial(joint_brief, held))
+
+
+@plan_papers.register(order=48)
+def tables_of_own_steps(plan: Plan) -> Iterator[Entry]:
+    for step in own_steps_of(plan) if plan.state in IN_FORCE else ():
+        yield Entry(step.paper_key, "step_table", step.name, partial(step_table, step))
 
 
 @deputy_papers.register(order=21, stage=Stage.OPINIONS)

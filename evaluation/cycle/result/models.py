@@ -6,11 +6,11 @@ from django.utils.translation import pgettext_lazy
 
 from documents.grades import glossed
 from evaluation.base.core.models import Recording
-from evaluation.base.roster.models import Membership
+from evaluation.base.roster.models import DeputyGroup, Membership
 from evaluation.cycle.meeting.count.standing_words import headline
 from evaluation.cycle.meeting.count.standings import Standing
 from evaluation.cycle.meeting.models import RecordedTally
-from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.models import Assessment, OwnStep, Plan
 from evaluation.cycle.result.states import ResultState
 
 
@@ -214,6 +214,38 @@ class Talk(models.Model):
     @property
     def assessment(self) -> Assessment:
         return self.result.assessment
+
+
+class StepRecord(models.Model):
+    """A record that an office's own step was done: for one deputy, for one group, or else for the office.
+
+    Read it by `records_visible_to`. Its files are the scans of its recordings.
+    """
+
+    step = models.ForeignKey(OwnStep, models.PROTECT, related_name="records")
+    assessment = models.ForeignKey(Assessment, models.PROTECT, null=True, blank=True, related_name="step_records")
+    group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="+")
+    day = models.DateField()
+    outcome = models.CharField(max_length=20, blank=True)
+    note = models.TextField(blank=True)
+    by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
+    entered_at = models.DateTimeField(auto_now_add=True)
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [
+            models.UniqueConstraint(fields=["step", "assessment"], name="step_record_of_deputy"),
+            models.UniqueConstraint(fields=["step", "group"], name="step_record_of_group"),
+            models.UniqueConstraint(
+                fields=["step"], condition=models.Q(assessment=None, group=None), name="step_record_of_office"
+            ),
+            models.CheckConstraint(
+                condition=models.Q(assessment=None) | models.Q(group=None), name="step_record_of_one"
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return str(self.assessment or self.group or self.step)
 
 
 class Withdrawn(models.TextChoices):

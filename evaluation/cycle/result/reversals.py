@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.base.core.undoing.reversals import Reversal, register
 from evaluation.cycle.result import taking_back
 from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.own_steps.actions import delete_step_record
 from evaluation.cycle.result.second_report.actions import take_back_waiver
 from evaluation.cycle.result.telling.actions import reopen_corrected_result, take_back_handover
 
@@ -68,4 +69,13 @@ register(
         page=_page,
         about=_name,
     ),
+)
+
+register(
+    Reversal(
+        delete_step_record,
+        _("Delete a record made by mistake"),
+        _("The record goes with its note and files. The office is asked for it again."),
+        page=lambda record: reverse("own_step", args=[record.step.code]),
+    )
 )

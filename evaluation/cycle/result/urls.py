@@ -1,6 +1,7 @@
 from django.urls import path
 
 from evaluation.cycle.result.follow_up import views as follow_up
+from evaluation.cycle.result.own_steps.views import own_step
 from evaluation.cycle.result.raised.views import opinion_sheet
 from evaluation.cycle.result.second_report import views as second_report
 from evaluation.cycle.result.telling import views as telling
@@ -41,6 +42,7 @@ urlpatterns = [
     path("meetings/<slug:code>/results/", results.results, name="results"),
     path("meetings/<slug:code>/results/joint/", joint_file.joint_count_file, name="joint_count_file"),
     path("results/of-plan/<slug:code>/telling/", telling.telling_sheet, name="telling_sheet"),
+    path("steps/<slug:code>/", own_step, name="own_step"),
     path("plans/<slug:code>/decision/", decisions.awaited_decision, name="awaited_decision"),
     path("meetings/<slug:code>/decision/", decisions.decide_shortfalls, name="decide_shortfalls"),
     path("meetings/<slug:code>/results/announce/", results.announce_results, name="announce_results"),

@@ -12,7 +12,7 @@ from evaluation.base.roster.hooks import READ_WITH_ROLES
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.opinion.models import OpinionPoster
-from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.models import Assessment, OwnStep, Plan
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.rectification.models import Item
 
@@ -68,6 +68,7 @@ def is_behind(code: str) -> Q:
         Assessment.objects.filter(code=code).values("plan"),
         Meeting.with_practice.filter(code=code).values("plan"),
         OpinionPoster.objects.filter(code=code).values("plan"),
+        OwnStep.objects.filter(code=code).values("plan"),
         Item.objects.filter(code=code).values("assessment__plan"),
     )
     return Q(Q(code=code), *(Q(pk__in=plan) for plan in plans), _connector=Q.OR)

@@ -52,6 +52,10 @@ untie_name         POST   409     403    404    403    404   404     404    403 
 take_over_plan     POST   set     404    404    404    404   404     404    404    404   | set    404   404    | in
 copy_plan          GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
 copy_plan          POST   set     403    403    403    403   404     404    403    403   | 404    404   403    | in
+add_own_step       GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
+add_own_step       POST   set     403    403    403    403   404     404    403    403   | 404    404   403    | in
+change_own_step    GET    200     403    403    403    403   404     404    403    403   | 404    404   404    | in
+change_own_step    POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in
 add_step           POST   409     403    403    403    403   404     404    403    403   | 404    404   403    | in
 drop_step          POST   409     403    403    403    403   404     404    403    403   | 404    404   403    | in
 add_assessment     GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
@@ -75,6 +79,7 @@ name_reviewer      POST   set     403    404    403    404   404     404    403 
 """
 
 TEXT = "述职报告不超过2000字，述职不超过10分钟。测评分满意、基本满意、不满意三个等次。测评结果当场宣布。"
+STEP = {"name": "鉴定", "concerns": "deputies", "after": "meeting", "unit": "days"}
 DRAWN_UP = (
     "write_plan",
     "edit_grading",
@@ -95,6 +100,7 @@ UNDER_WAY = (
     "choose_delivery",
     "tie_names",
     "copy_plan",
+    "add_own_step",
     "add_step",
     "drop_step",
     "add_assessment",
@@ -127,6 +133,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     return {
         "take_over_plan": {"code": make_plan(people.district, year=2099).code},
         "confirm_scheme": {"code": read.code},
+        "change_own_step": {"code": plan.own_steps.get().code},
         **{name: {"code": draft.code} for name in DRAWN_UP},
         **{name: {"code": plan.code} for name in UNDER_WAY},
         **{name: {"code": deputy.code} for name in OF_A_DEPUTY},
@@ -148,6 +155,8 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
             "decided_on": timezone.localdate(),
         },
         "copy_plan": {"year": 2028},
+        "add_own_step": STEP,
+        "change_own_step": STEP,
         "cancel_plan": {"reason": "换届提前"},
         "defer_assessment": {"reason": "住院"},
         "withdraw_assessment": {"reason": "辞职"},

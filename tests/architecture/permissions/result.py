@@ -53,6 +53,8 @@ waive_second_report POST  422     404     404    404    404    404    404    404
 correct_talk       GET    200     200     404    403    404    404    404    404    404    | 404    404    404    | in
 correct_talk       POST   422     422     404    403    404    404    404    404    404    | 404    404    404    | in
 delete_talk        POST   set     set     404    403    404    404    404    404    404    | 404    404    404    | in
+own_step           GET    200     200     200    200    200    404    404    200    200    | 404    404    404    | in
+own_step           POST   422     403     403    403    403    404    404    403    403    | 404    404    404    | in
 take_back_publication POST set    403     403    403    403    403    403    403    403    | 404    404    404    | in
 publish_results    GET    409     403     403    403    403    403    403    403    403    | 404    404    404    | in
 publish_results    POST   409     403     403    403    403    403    403    403    403    | 404    404    404    | in
@@ -99,6 +101,9 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         ),
         one,
     )
+    named["own_step"] = {
+        "code": plan.own_steps.create(number=1, name="鉴定", after="meeting", concerns="deputies").code
+    }
     named["own_letter"] = one | {"number": 1}
     entered = {"day": timezone.localdate(), "by": people.insider}
     talk = result.talks.create(talked_by="何清", summary="已约谈", **entered)

@@ -22,6 +22,7 @@ from evaluation.cycle.opinion.actions.collecting import add_opinion
 from evaluation.cycle.opinion.actions.settling import refer_opinion, reword_opinion, set_aside_opinion
 from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.own_steps.actions import StepTerms, add_own_step
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.selection.proposal import proposed_mandates
 from evaluation.cycle.plan.states import PlanState
@@ -31,6 +32,7 @@ from evaluation.cycle.report.actions import save_draft
 from evaluation.cycle.result import actions as results
 from evaluation.cycle.result.follow_up.actions import record_talk
 from evaluation.cycle.result.models import Result, VoterRemark
+from evaluation.cycle.result.own_steps.actions import record_step
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
 from evaluation.outcomes.appraisal.actions.term_change import ask_for_files
@@ -65,7 +67,7 @@ UNTOLD, TOLD, SHEET, WORDS, UNREAD, SHARED, RECORDED, TALK, REPORT, PLAN, OPINIO
     f"QZ{number}X" for number in range(10, 23)
 )
 BAND, CONFIDENTIAL, NOTE, VOTER, FINAL, SUPPLEMENT = (f"QZ{number}X" for number in range(30, 36))
-EXIT, DISPUTE = "QZ47X", "QZ48X"
+STEP, EXIT, DISPUTE = "QZ57X", "QZ47X", "QZ48X"
 EMPLOYER = "QZ49X"  # tells `subject` from a namesake for all who sign in, and for nobody else
 UNTOLD_VOTES, TOLD_VOTES, POINTS, TOTAL = "8467", "7391", "613.57", "529.43"
 DEPUTY_PHONE, VOTER_PHONE = "13977391846", "13955284617"
@@ -78,6 +80,7 @@ MARKERS = {
     "Ballot comments that are unread or held back": (UNREAD,),
     "Ballot comments that were shared": (SHARED,),
     "A talk and its scans": (TALK,),
+    "A deputy's outcome, note and files on an office's own step": (STEP,),
     "A case of talk and resignation, with its papers": (EXIT,),
     "A draft report": (REPORT,),
     "A draft plan": (PLAN,),
@@ -177,6 +180,7 @@ class MarkedYear:
         self._opinion()
         play(self.world, until="outcome.feed_back")
         self._results()
+        self._own_step()
         play(self.world, until="cycle.archive")
         self._final(f"feedback_letter-{self.subject.code}", FINAL)
         play(self.world)
@@ -223,6 +227,12 @@ class MarkedYear:
             talker = recording(by, on=today, scans=[scan(TALK)])
             record_talk(result=result, day=today, talked_by="何清", summary=text(TALK), by=talker)
         add_item(assessment=self.subject, problem=text(ITEM), by=by)
+
+    def _own_step(self):
+        step = add_own_step(plan=self.plan, terms=StepTerms("鉴定", "meeting", "deputies"), by=self.office)
+        today = timezone.localdate()
+        clerk = recording(self.office, on=today, scans=[scan(STEP)])
+        record_step(step=step, about=self.subject, day=today, note=text(STEP), by=clerk)
 
     def _final(self, key, marker):
         file = scan(marker)

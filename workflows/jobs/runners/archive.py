@@ -10,6 +10,7 @@ from evaluation.cycle.archive.actions.second_reports import (
     file_second_report,
     supplement_second_report,
 )
+from evaluation.cycle.archive.actions.step_supplements import STEP_JOB, file_step_table, supplement_own_step
 from evaluation.cycle.archive.actions.supplements import (
     RECTIFICATION_JOB,
     REPORT_JOB,
@@ -22,7 +23,7 @@ from evaluation.cycle.archive.comparing.outdated import COMPARE_JOB
 from evaluation.cycle.archive.letters.kit import kit_of
 from evaluation.cycle.archive.receivers.stale_drafts import compare_papers
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.models import Assessment, OwnStep, Plan
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.work import Work
 
@@ -95,3 +96,12 @@ def supplement_second(work: Work) -> Ending | None:
     by = system_membership(second.congress)
     file_second_report(second=second, by=by, progress=work.progress)
     return lambda: supplement_second_report(second=second, by=by)
+
+
+@runner(STEP_JOB, style=Style.LONG, bulk=True)
+def supplement_step(work: Work) -> Ending | None:
+    """Add a supplement to the archive for an office's own step that was finished after sealing."""
+    step = OwnStep.objects.select_related("plan__congress").get(pk=work.facts["step"])
+    by = system_membership(step.plan.congress)
+    papers = file_step_table(step=step, by=by)
+    return lambda: supplement_own_step(step=step, papers=papers, by=by)

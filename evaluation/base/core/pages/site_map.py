@@ -39,6 +39,7 @@ DUTIES = MenuArea(pgettext_lazy("menu", "Duties"), order=30, icon="calendar")
 SETTINGS = MenuArea(_("Settings"), order=90)  # it stands at the foot of the menu
 BESIDE_NAME = None  # pass this as the area to put an entry in the user menu
 OVERVIEW, PAPERS = "overview", "papers"  # the two lines of a plan's menu that are no stage
+OWN_STEPS = "own_steps"  # stands for all steps that offices add; each has a line of its own
 
 
 @dataclass(frozen=True, eq=False)

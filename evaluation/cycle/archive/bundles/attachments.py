@@ -15,14 +15,15 @@ from evaluation.base.core.models import Recording, Scan
 from evaluation.base.core.recording import recordings_of
 from evaluation.cycle.archive.catalogue import meeting_name
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.models import Assessment, OwnStep, Plan
+from evaluation.cycle.plan.own_steps.declaring import own_steps_of
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.rectification.evidence import as_handed_out
 from evaluation.cycle.rectification.models import Evidence, Item, ListClosing
 from evaluation.cycle.report.models import DutyReport, ReportOriginal, ReportVersion
 from evaluation.cycle.report.papers import version_of_record
 from evaluation.cycle.report.states import ReportState
-from evaluation.cycle.result.models import Objection, Result, Talk
+from evaluation.cycle.result.models import Objection, Result, StepRecord, Talk
 
 # what a recording about one deputy may be about, and the way from it to the assessment
 TARGETS: dict[type[Model], str] = {
@@ -44,6 +45,7 @@ SCANNED = {
     "result.raise_objection": ("objection_answer", "书面异议扫描件"),
     "result.answer_objection": ("objection_answer", "异议答复扫描件"),
     "result.record_talk": ("feedback_letter", "谈话记录扫描件"),
+    "result.record_step": ("step_table", "环节材料"),
     "rectification": ("rectify_report", "整改材料扫描件"),
     "rectification.plan_item": ("rectify_plan", "整改措施扫描件"),
     "rectification.sign_off_item": ("rectify_report", "销号意见扫描件"),
@@ -109,6 +111,7 @@ def attachments(plan: Plan, assessment: Assessment | None = None) -> list[Attach
     attached += [of_corrected_result(result, names[result.assessment_id]) for result in corrected]
     if assessment is None:
         attached += _of_meetings(plan)
+        attached += [each for step in own_steps_of(plan) for each in of_own_step(step)]
     for evidence in Evidence.objects.filter(item__assessment__in=deputies).select_related("item"):
         name = names[evidence.item.assessment_id]
         title = f"整改佐证材料（{name}）{PurePath(evidence.name).stem}"
@@ -132,7 +135,8 @@ def _scanned_about(deputies: QuerySet[Assessment]) -> Iterator[tuple[Recording, 
 def count_files(plans: Sequence[Plan]) -> Counter[tuple[int, str]]:
     """(plan, kind of paper) → how many attachments have a file. Three queries, however many years there are."""
     to_plan = {model: "plan" if path == "pk" else f"{path}__plan" for model, path in TARGETS.items()} | {
-        Meeting: "plan"
+        Meeting: "plan",
+        StepRecord: "step__plan",
     }
     whose = Case(
         *(
@@ -170,6 +174,17 @@ def of_talk(talk: Talk) -> list[Attachment]:
     name, (kind, title) = talk.assessment.subject.name, SCANNED["result.record_talk"]
     scans = _scans(talk.recording, kind, f"{title}（{name}）") if talk.recording else ()
     return [*([_talk_record(talk, name)] if talk.held else []), *scans]
+
+
+def of_own_step(step: OwnStep) -> list[Attachment]:
+    """Return the files of the records on an office's own step."""
+    records, (kind, title) = step.records.all(), SCANNED["result.record_step"]
+    whose = records.select_related("assessment__mandate__deputy", "group").in_bulk()
+    return [
+        attachment
+        for recording in _with_scans(recordings_of(records))
+        for attachment in _scans(recording, kind, f"{step.name}{title}（{whose[recording.target_id]}）")
+    ]
 
 
 def _talk_record(talk: Talk, name: str) -> Attachment:

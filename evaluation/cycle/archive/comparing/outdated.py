@@ -56,11 +56,11 @@ def watched(*, with_finished: bool = False) -> QuerySet[KeptCopy]:
     """Return the copies that are still compared with the current facts.
 
     Replaced copies, prints for a meeting that has begun, and prints superseded by a final version are left out. So are
-    the copies of a finished plan, unless they were already outdated or are prints about rectification.
+    the copies of a finished plan, unless they were already outdated or are prints about work that goes on.
     """
     to_come = Meeting.objects.filter(code=OuterRef("meeting_code"), state__in=BEFORE)
     finals = FinalVersion.objects.filter(plan=OuterRef("plan"), key=OuterRef("key"), withdrawn_because="")
-    goes_on = Q(outdated_digest__gt="") | Q(kind__in=OF_RECTIFICATION, is_sent=False)
+    goes_on = Q(outdated_digest__gt="") | Q(kind__in={*OF_RECTIFICATION, "step_table"}, is_sent=False)
     return KeptCopy.objects.filter(
         Q(plan=None)
         | Q(plan__state__in=OPEN)

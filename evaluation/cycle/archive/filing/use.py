@@ -1,7 +1,7 @@
 """What a paper is used for decides whether the archive holds it: a record, a paper for the hall, or a form."""
 
 from documents.bundle import Folder
-from documents.facts import KINDS, Invitation, Paper, TallySheet, kind_of
+from documents.facts import KINDS, Invitation, Paper, StepTable, TallySheet, kind_of
 from evaluation.cycle.meeting.models import Attendee, Meeting
 from evaluation.cycle.meeting.queries import poll_of
 from evaluation.cycle.meeting.states import MeetingState, SignInMethod
@@ -55,6 +55,7 @@ def holder_of_paper(plan: Plan, key: str) -> Plan:
 def is_form(facts: Paper) -> bool:
     """Whether it is printed to be filled in or set up. No file of it is kept."""
     is_blank = isinstance(facts, TallySheet) and not facts.counted
+    is_blank = is_blank or (isinstance(facts, StepTable) and not facts.has_records)
     return not KINDS[kind_of(facts)].filed or is_blank or (isinstance(facts, Invitation) and not facts.invited)
 
 
@@ -76,8 +77,10 @@ def may_have_been_used(entry: Entry) -> bool:
         case "ballot":
             poll = poll_of(Meeting.objects.get(code=entry.meeting_code))
             return bool(poll and poll.printed_paper)
+    copies_records = KINDS[entry.kind].filed and not KINDS[entry.kind].letter
+    is_blank = entry.kind == "step_table" and is_form(entry.facts())
     # an answer to an objection is offered once it was given
-    return entry.kind == "objection_answer" or (KINDS[entry.kind].filed and not KINDS[entry.kind].letter)
+    return entry.kind == "objection_answer" or (copies_records and not is_blank)
 
 
 def had_feedback(about: Assessment) -> bool:

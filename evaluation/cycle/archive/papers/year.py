@@ -14,6 +14,7 @@ from documents.facts.base import BLANK_NAME
 from documents.facts.upward import DeferredRow, ObjectionRow, ReplacedRow
 from documents.speaking import in_chinese
 from documents.statements.count import day_words
+from documents.statements.own_steps import StepAccount, for_outside
 from documents.statements.unnamed import FEWEST_UNNAMED, leaving_out
 from documents.statements.upward import PoorResult, Published
 from documents.vocabulary import word_for
@@ -46,7 +47,7 @@ from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.papers.scheme import cited_title
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.parties import is_within_the_office, upward_parties
-from evaluation.cycle.plan.queries import rules_of, taking_part
+from evaluation.cycle.plan.queries import counting_in, rules_of, taking_part
 from evaluation.cycle.plan.stages import flow_has, known_stages
 from evaluation.cycle.plan.states import MAY_RETURN, Participation, PlanState, Stage
 from evaluation.cycle.plan.steps import is_demanded
@@ -57,6 +58,7 @@ from evaluation.cycle.result.follow_up.queries import publications_of
 from evaluation.cycle.result.grading.poor_results import is_poor_result
 from evaluation.cycle.result.letters import letters_delivered
 from evaluation.cycle.result.models import Objection, Publication, Result, Talk
+from evaluation.cycle.result.own_steps.papers import step_accounts
 from evaluation.cycle.result.papers.meetings import with_occasion
 from evaluation.cycle.result.papers.outgoing import chosen_projects
 from evaluation.cycle.result.papers.raised import RaisedCounts, count_raised
@@ -162,6 +164,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         objections=_objections(results),
         talks=Talk.objects.filter(result__in=results, held=True).values("result").distinct().count(),
         on_paper=on_paper,
+        own_steps=step_accounts(plan, sent.at if sent else None),
         stated=STATED_YEAR.answer(plan),
         rated_again=_rated_again(plan, _further_results(plan)) if flow_has(plan, Stage.RATING_AGAIN) else "",
         joined=joined_meetings(plan),
@@ -182,9 +185,16 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     joined = joined_meetings(plan, with_private=False, also=chosen)
     earlier = report.earlier and replace(report.earlier, measures=())
     report = replace(_without_reasons(report), measures=(), earlier=earlier, joined=joined)
+    report = replace(report, own_steps=_steps_for_outside(report, plan))
     if report.round.announced or not results.filter(publication=None).exists():
         return with_occasion(report, results)
     return _without_private_results(with_occasion(report, results, with_votes=False), plan, chosen)
+
+
+def _steps_for_outside(report: PresidiumReport, plan: Plan) -> tuple[StepAccount, ...]:
+    results = Result.objects.filter(assessment__plan__in=counting_in(plan))
+    private = results.exclude(pk__in=results.filter(public_results()))
+    return for_outside(report.own_steps, private.count()) if report.own_steps else ()
 
 
 def _publications(plan: Plan, until: date) -> tuple[Published, ...]:

@@ -21,7 +21,7 @@ from evaluation.cycle.archive.queries import is_sealed
 from evaluation.cycle.archive.transitions import TYPE_SECTIONS
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.rectification.queries import unresolved
-from evaluation.cycle.result.models import Objection, Result
+from evaluation.cycle.result.models import Objection, Result, StepRecord
 
 ITEM_MENDED = frozenset({"rectification.delete_item", "rectification.correct_item"})
 OF_EVERY_PLAN = (Congress, Mandate, NameCorrection, RosterImport)  # names and seats
@@ -50,6 +50,8 @@ def ask_for_comparison(by: Membership, action: str, targets: Sequence[Model], **
 def _plan_of(target: Model) -> int:
     if isinstance(target, Plan):
         return target.pk
+    if isinstance(target, StepRecord):
+        return target.step.plan_id
     return getattr(target, "plan_id", 0) or getattr(getattr(target, "meeting", None), "plan_id", 0)
 
 

@@ -240,6 +240,7 @@ def entries_about(assessment: Assessment) -> Iterator[str]:
         | Q(opinions__collector__isnull=False),  # not those that were carried over
         _("a place on a meeting's agenda"): Q(agenda_items__isnull=False, agenda_items__left_at=None),
         _("rectification items"): Q(items__isnull=False),
+        _("a record on a step"): Q(step_records__isnull=False),
         _("an issued or uploaded document"): Q(papers__letter__isnull=False) | Q(papers__uploaded=True),
     }
     this = Assessment.objects.filter(pk=assessment.pk)

@@ -14,6 +14,7 @@ from evaluation.cycle.plan.errors import UnknownScheme
 from evaluation.cycle.plan.from_above import fitted_to, plans_from_above, with_own_parties
 from evaluation.cycle.plan.kinds import Kind
 from evaluation.cycle.plan.models import ContentItem, Plan
+from evaluation.cycle.plan.own_steps.copying import copy_own_steps
 from evaluation.cycle.plan.parameters import PARAMETERS, with_defaults
 from evaluation.cycle.plan.parties import upward_addressee
 from evaluation.cycle.plan.queries import open_term, schedule_of
@@ -47,12 +48,14 @@ def create_plan(*, congress: Congress, scheme: str, year: int, by: Membership, t
     )
     replace_items(plan, list(preset.content_items))
     replace_schedule(plan, {stage: days.in_year(year) for stage, days in preset.schedule.items()})
+    for number, columns in enumerate(preset.own_steps, 1):
+        plan.own_steps.create(number=number, **columns)
     return Logged(plan, {"scheme": scheme, "year": year}, about=plan)
 
 
 @action(COPY)
 def copy_plan(*, plan: Plan, year: int, by: Membership, texts: Mapping[str, str] | None = None) -> Logged[Plan]:
-    """A draft for `year` with the rules as last amended, the items, and the dates moved by whole years.
+    """A draft for `year` with the rules as last amended, the items and own steps, and the dates moved by whole years.
 
     `texts`: how those of `texts_with_a_year` are to read in the copy.
     Deputies are not copied. What last year left open follows when the new plan is published.
@@ -85,6 +88,7 @@ def copy_plan(*, plan: Plan, year: int, by: Membership, texts: Mapping[str, str]
     )
     replace_items(copy, [texts.get(_key_of(item), item.text) for item in plan.content_items.all()])
     replace_schedule(copy, years_later(_as_carried_out(plan), year - plan.year, plan.process))
+    copy_own_steps(plan, copy)
     return Logged(copy, {"copied_from": plan.pk, "year": year}, about=copy)
 
 
@@ -134,7 +138,7 @@ def _reported_to(plan: Plan) -> dict[str, Mapping[str, Any]]:
 
 @atomic_action
 def take_over_plan(*, plan: Plan, by: Membership) -> Plan:
-    """A draft with the rules, items and dates of one of `plans_from_above`, and the taker's own parties."""
+    """A draft with the rules, items, dates and steps of one of `plans_from_above`, and the taker's parties."""
     if plan not in plans_from_above(by.congress):
         raise NotAllowed(role=by.get_role_display())
     draft = create_plan(congress=by.congress, scheme=plan.scheme, year=plan.year, by=by)
@@ -144,4 +148,5 @@ def take_over_plan(*, plan: Plan, by: Membership) -> Plan:
     draft.save(update_fields=["parameters", "steps_done"])
     replace_items(draft, [item.text for item in plan.content_items.all()])
     replace_schedule(draft, schedule_of(plan))
+    copy_own_steps(plan, draft)
     return draft

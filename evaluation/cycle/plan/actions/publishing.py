@@ -161,6 +161,7 @@ WORKED_ON = (
     Q(letters__number__isnull=False, letters__withdrawn_because=""),
     Q(joined__isnull=False),
     Q(upward_report__isnull=False),
+    Q(own_steps__records__isnull=False),
     Q(posters__isnull=False, posters__closed_at=None),
     Q(assessments__review_steps__isnull=False),
     Q(assessments__report__draft__gt=""),

@@ -16,7 +16,7 @@ from evaluation.cycle.plan.forms.drawing_up import DetailsForm
 from evaluation.cycle.plan.forms.rules import RulesForm, VersionForm
 from evaluation.cycle.plan.kinds import Kind
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.papers.scheme import implementation_plan, schedule_row
+from evaluation.cycle.plan.papers.scheme import implementation_plan, schedule_row, with_own_rows
 from evaluation.cycle.plan.parameters import PARAMETERS
 from evaluation.cycle.plan.processes import stages_under
 from evaluation.cycle.plan.queries import rules_of, schedule_of
@@ -66,7 +66,7 @@ class WritingForm(DetailsForm, WithoutBasis):
     def __init__(self, data: Any = None, *, plan: Plan) -> None:
         rules = rules_of(plan)
         stages = [stage.key for stage in stages_under(rules, plan.process)]
-        self.lines = _text(plan)
+        self.lines, self.row_stages = _text(plan)
         named = {part.name for line in self.lines for part in line.parts if isinstance(part, Blank)}
         super().__init__(
             data,
@@ -111,8 +111,8 @@ class WritingForm(DetailsForm, WithoutBasis):
         if isinstance(part, str):
             return part
         if part.name == DAYS:
-            stage = self.stages[part.number - 1]
-            return [self[f"{stage}__first"], self[f"{stage}__last"]]
+            stage = self.row_stages[part.number - 1]
+            return [self[f"{stage}__first"], self[f"{stage}__last"]] if stage in self.stages else part.words
         if part.name == DEPUTIES:
             return part.words if part.words != "0" else _("(chosen in next step)")
         if part.name in seen:
@@ -154,8 +154,10 @@ class OwnTextForm(VersionForm):
         return [line for line in kept if _DATED.search(line) or any(name in line for name in names)]
 
 
-def _text(plan: Plan) -> list[Line]:
-    """With all stages, also those that have no days yet."""
+def _text(plan: Plan) -> tuple[list[Line], list[str]]:
+    """Return the text with all stages, also those that have no days yet, and the keys of those stages."""
     paper = implementation_plan(plan)
-    rows = tuple(schedule_row(stage, "", paper.round) for stage in stages_under(rules_of(plan), plan.process))
-    return text_with_blanks(replace(paper, schedule=rows), {ITEMS, DAYS, DEPUTIES, *RULES})
+    shipped = {stage.key: schedule_row(stage, "", paper.round) for stage in stages_under(rules_of(plan), plan.process)}
+    rows = with_own_rows(plan, shipped, paper.round)
+    lines = text_with_blanks(replace(paper, schedule=tuple(rows.values())), {ITEMS, DAYS, DEPUTIES, *RULES})
+    return lines, list(rows)

@@ -29,8 +29,9 @@ from evaluation.base.roster.office import organiser_of, staff_office_of
 from evaluation.base.roster.seats.holding import TERM_ENDED
 from evaluation.cycle.plan import parties
 from evaluation.cycle.plan.from_above import can_go_down, is_for_towns, is_left_to_towns
-from evaluation.cycle.plan.models import Assessment, Plan, SchemeText
+from evaluation.cycle.plan.models import Assessment, OwnStep, Plan, SchemeText
 from evaluation.cycle.plan.on_paper import stages_on_paper
+from evaluation.cycle.plan.own_steps.declaring import declared, order_of, own_steps_of
 from evaluation.cycle.plan.papers import rule_sentences
 from evaluation.cycle.plan.papers.days import day_of, span_words
 from evaluation.cycle.plan.papers.facts import (
@@ -132,20 +133,39 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
 
 def _schedule(plan: Plan, dates: Mapping[str, Days], shared: Round) -> tuple[ScheduleRow, ...]:
     """Return a row for each stage that has dates, and then for each whose deadline counts from another stage."""
-    rows = [_dated_row(plan, stage, dates, shared) for stage in dates]
-    rows += [
-        schedule_row(stage, _counted_period(plan, stage.due, shared), shared)
+    rows = {stage: _dated_row(plan, stage, dates, shared) for stage in dates}
+    rows |= {
+        stage.key: schedule_row(stage, _counted_period(plan, stage.due, shared), shared)
         for stage in stages_under(rules_of(plan), plan.process)
         if stage.due and stage.key not in dates
-    ]
-    return tuple(rows)
+    }
+    return tuple(with_own_rows(plan, rows, shared).values())
+
+
+def with_own_rows(plan: Plan, rows: Mapping[str, ScheduleRow], shared: Round) -> dict[str, ScheduleRow]:
+    """Return the rows by stage, with one for each own step behind the nearest earlier stage that has a row."""
+    steps = {step.key: step for step in own_steps_of(plan)}
+    order, keys = order_of(plan, list(steps.values())), list(rows)
+    for place, key in enumerate(order):
+        if key in steps:
+            earlier = [other for other in order[:place] if other in keys]
+            keys.insert(keys.index(earlier[-1]) + 1 if earlier else 0, key)
+    return {key: rows[key] if key in rows else _own_row(plan, steps[key], shared) for key in keys}
+
+
+def _own_row(plan: Plan, step: OwnStep, shared: Round) -> ScheduleRow:
+    stage = declared(step)
+    dated = _period(stage.key, step.due_on, step.due_on, plan.year) if step.due_on else "适时"
+    return schedule_row(stage, _counted_period(plan, stage.due, shared) if stage.due else dated, shared)
 
 
 def _counted_period(plan: Plan, due: After, shared: Round) -> str:
     """Return a counted deadline in words, such as 述职评议后3个月内."""
     earlier = schedule_row(known_stages(plan.process)[due.stage], "", shared).stage
-    months = f"{due.months}个月" if due.months else ""
-    days = f"{due.days}日" if due.days else ""
+    months = f"{abs(due.months)}个月" if due.months else ""
+    days = f"{abs(due.days)}日" if due.days else ""
+    if due.is_before:
+        return f"{earlier}{months}{days}前"
     return f"{earlier}后{months}{days}内" if months or days else f"{earlier}当日"
 
 

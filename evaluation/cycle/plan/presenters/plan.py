@@ -26,6 +26,7 @@ from evaluation.cycle.plan.from_above import is_for_towns, is_left_to_towns
 from evaluation.cycle.plan.kinds import SECTIONS
 from evaluation.cycle.plan.models import Approval, Assessment, Closing, Plan, SchemeText
 from evaluation.cycle.plan.on_paper import stages_on_paper
+from evaluation.cycle.plan.own_steps.transitions import ADD_OWN_STEP
 from evaluation.cycle.plan.parameters import PARAMETERS, Rules, of_missing_stages, with_defaults
 from evaluation.cycle.plan.presenters.choosing import LeftOffList, first_names
 from evaluation.cycle.plan.presenters.sources import Item, StageDays, days_with_source, items_with_source
@@ -111,7 +112,18 @@ class PlanPage:
     @cached_property
     def can(self) -> dict[str, bool]:
         """The actions the user may take on the plan now, by URL name."""
-        able = (EDIT, CHOOSE, AMEND, UNPUBLISH, ADD_ASSESSMENT, RECORD_PAPER_STAGES, TIE_NAMES, COPY, CANCEL)
+        able = (
+            EDIT,
+            CHOOSE,
+            AMEND,
+            UNPUBLISH,
+            ADD_ASSESSMENT,
+            RECORD_PAPER_STAGES,
+            TIE_NAMES,
+            COPY,
+            CANCEL,
+            ADD_OWN_STEP,
+        )
         now = allowed_among(self.reader, able, self.plan)
         return {each.name.removeprefix("plan."): each in now for each in able}
 

@@ -64,6 +64,7 @@ class Preset:
     process: str = Process.CYCLE.value  # the definition that its plans follow
     subjects: str = SubjectKind.DEPUTY.value
     around_meeting: Mapping[str, Offsets] = field(default_factory=dict)  # by stage, in place of `schedule`
+    own_steps: tuple[Mapping[str, Any], ...] = ()  # the columns of each `OwnStep`
 
 
 def presets() -> dict[str, Preset]:
@@ -117,6 +118,7 @@ def _preset(path: Path, shared: Mapping[str, Any] | None = None, *, for_town: bo
         process=raw.get("process", Process.CYCLE.value),
         subjects=raw.get("subjects", SubjectKind.DEPUTY.value),
         around_meeting={stage: Offsets(**days) for stage, days in raw.get("around_meeting", {}).items()},
+        own_steps=tuple(raw.get("own_steps", ())),
     )
 
 

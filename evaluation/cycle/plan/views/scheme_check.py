@@ -12,10 +12,13 @@ from evaluation.base.core.wording import join_clauses, labelled
 from evaluation.cycle.plan.forms.confirming import OF_RECORD, SHOWN, ConfirmForm, Line
 from evaluation.cycle.plan.forms.parameter_fields import listed
 from evaluation.cycle.plan.kinds import Kind, Section
+from evaluation.cycle.plan.models import OwnStep
+from evaluation.cycle.plan.own_steps.declaring import own_steps_of
 from evaluation.cycle.plan.parameters import PARAMETERS
 from evaluation.cycle.plan.recognition import Sentence, Unused
 from evaluation.cycle.plan.wording import words_for
 
+FEW_CLAUSES = 8
 _TOPICS: dict[str, Promise] = {
     "document": pgettext_lazy("topic of a scheme", "Document"),
     "who": pgettext_lazy("topic of a scheme", "Who reports"),
@@ -71,6 +74,15 @@ class Topic:
         return tuple(dict.fromkeys(sentence for line in self.lines for sentence in line.sentences[:2]))
 
 
+@dataclass(frozen=True, slots=True)
+class UnusedClause:
+    """A clause that gave no rule. `span` is its place in the text, and `steps` are those that were made of it."""
+
+    text: str
+    span: str
+    steps: list[OwnStep]
+
+
 class SchemeCheck:
     """Gives each field of the form one place: under a topic, among the questions, or among the usual rules."""
 
@@ -107,12 +119,26 @@ class SchemeCheck:
         return bool(self.form.doubts_year or self.form.questions or self.unclear_rules or self.unclear_days)
 
     @property
-    def unused_rules(self) -> list[Unused]:
-        return [unused for unused in self.form.found.unused if unused.may_hold_rule]
+    def unused_rules(self) -> list[UnusedClause]:
+        return [self._clause(unused) for unused in self.form.found.unused if unused.may_hold_rule]
 
     @property
-    def other_unused(self) -> list[Unused]:
-        return [unused for unused in self.form.found.unused if not unused.may_hold_rule]
+    def other_unused(self) -> list[UnusedClause]:
+        return [self._clause(unused) for unused in self.form.found.unused if not unused.may_hold_rule]
+
+    @property
+    def shows_other_unused(self) -> bool:
+        """Return whether they are few enough to be in view. One of them may be a step of the scheme."""
+        return len(self.other_unused) <= FEW_CLAUSES
+
+    @cached_property
+    def _own_steps(self) -> list[OwnStep]:
+        return own_steps_of(self.form.plan)
+
+    def _clause(self, unused: Unused) -> UnusedClause:
+        start = self.form.plan.scheme_text.text.find(unused.text, unused.sentence.start)
+        steps = [step for step in self._own_steps if step.source == unused.text]
+        return UnusedClause(unused.text, f"{start}-{start + len(unused.text)}", steps)
 
     def topics(self) -> Iterator[Topic]:
         for name, title in _TOPICS.items():

@@ -9,6 +9,7 @@ from documents import zipping
 from documents.bundle import safe_name
 from documents.facts import DutyFile, FileYearRow
 from documents.speaking import in_chinese
+from documents.statements.count import day_words
 from evaluation.base.core.hooks import RENDER_FOR_OFFICE
 from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.roster.models import Membership
@@ -53,7 +54,7 @@ def _row(year: FileYear) -> FileYearRow:
         excused=excused,
         points=year.points,
         band=year.with_honour(year.band),
-        evaluation=_evaluation(year),
+        evaluation=_with_steps(_evaluation(year), year),
         rectification=_text(year.rectification),
     )
 
@@ -64,6 +65,15 @@ def _evaluation(year: FileYear) -> str:
         return _text(summary)
     lead = f"评议结果：{year.grade}" if year.grade else summary.state
     return f"{lead}。{summary.words.replace(' · ', '，')}。"
+
+
+def _with_steps(evaluation: str, year: FileYear) -> str:
+    """Add a sentence for each record on a step of the office's own."""
+    sentences = []
+    for record in year.steps:
+        said = "，".join(filter(None, (record.outcome, record.note.rstrip("。")))) or "已完成"
+        sentences.append(f"{record.step.name}（{day_words(record.day)}）：{said}。")
+    return f"{evaluation.removesuffix('。')}。{''.join(sentences)}" if sentences else evaluation
 
 
 def _text(summary: Summary) -> str:

@@ -21,7 +21,9 @@ from evaluation.base.roster.seats.levels import held_with
 from evaluation.base.roster.seats.own_terms import OwnTerm, own_term
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.parties import level_label
+from evaluation.cycle.plan.states import IN_FORCE
 from evaluation.cycle.rectification.states import ItemState
+from evaluation.cycle.result.own_steps.queries import records_visible_to
 from evaluation.outcomes.appraisal.models import DeputyAppraisal
 from evaluation.outcomes.appraisal.presenters.file_year import FileYear
 from evaluation.outcomes.appraisal.presenters.term_years import TermYears, marginal_years, service_of, years_of
@@ -100,7 +102,7 @@ class DutyFile:
     def years(self) -> list[FileYear]:
         """The years of the mandate, up to the current year."""
         years = self._term.told[self.mandate.pk]
-        for fill in (self._records, self._handling, self._commendations):
+        for fill in (self._records, self._handling, self._commendations, self._own_steps):
             fill(years)
         marginal = marginal_years(self.own_term)
         told = [year for year in years.values() if year.year not in marginal or not year.is_blank]
@@ -161,6 +163,14 @@ class DutyFile:
     def _commendations(self, years: dict[int, FileYear]) -> None:
         for year in years.values():
             year.honours += [year.honour] if year.honour else []
+
+    def _own_steps(self, years: dict[int, FileYear]) -> None:
+        if not any(year.reports or year.participation for year in years.values()):
+            return
+        own = records_visible_to(self.reader).filter(held_with(self.mandate, "assessment__mandate"))
+        for record in own.filter(step__plan__state__in=IN_FORCE).select_related("step__plan").order_by("day", "pk"):
+            if year := years.get(record.step.plan.year):
+                year.steps.append(record)
 
     def _handling(self, years: dict[int, FileYear]) -> None:
         raised = suggestions_visible_to(self.reader).filter(

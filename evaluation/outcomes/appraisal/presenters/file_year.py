@@ -16,6 +16,7 @@ from evaluation.cycle.plan.states import Participation
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.states import ItemState
 from evaluation.cycle.result.held_reports import result_of
+from evaluation.cycle.result.models import StepRecord
 from evaluation.cycle.result.second_report.wording import as_second_report
 from evaluation.outcomes.appraisal.rules import NOT_APPRAISED
 from evaluation.work.duty.kinds import Part
@@ -69,6 +70,7 @@ class FileYear:
     co_signed: set[int] = field(default_factory=set)  # places in `proposals`
     put_off: int = 0  # critical opinions that wait for the deputy's report
     has_other_seat: bool = False  # at another level in this term: one report counts for both
+    steps: list[StepRecord] = field(default_factory=list)  # what is recorded for the deputy on the office's own steps
 
     @property
     def proposal_count(self) -> int:

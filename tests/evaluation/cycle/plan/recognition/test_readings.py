@@ -204,8 +204,8 @@ def test_the_check_shows_a_clause_beside_a_rule_and_folds_the_others(people, sig
     root = html.fromstring(
         signed_in(people.insider).post("/plans/read/", {"text": text, "year": 2026}, follow=True).text
     )
-    assert root.xpath("//*[@id='unused']//li[not(ancestor::details)]/text()") == ["一式20份"]
-    assert root.xpath("//details[@id='other-unused']//li/text()") == ["述职会通过网络直播"]
+    assert root.xpath("//*[@id='unused']//li[not(ancestor::details)]/span/text()") == ["一式20份"]
+    assert root.xpath("//details[@id='other-unused']//li/span/text()") == ["述职会通过网络直播"]
 
 
 def test_times_that_no_row_took_are_shown():

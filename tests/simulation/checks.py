@@ -9,6 +9,7 @@ from itertools import takewhile
 from django.test import Client
 
 from tests.menus import lines_in
+from tests.simulation import own_steps
 from tests.simulation.missing_stages import none_on_the_plans_pages
 from tests.simulation.model import ILLNESS, SECOND_MEETING, VOTERS_OWN_WORDS
 from tests.simulation.page import excel_rows, expect, route_of, word_text, words_of
@@ -52,6 +53,7 @@ def at_the_years_end(desk):
     owing = [turn.deputy for turn in desk.year.rated if desk.office.owes_second_report(turn)]
     expect(not owing, "nobody is asked for a second report", repr(owing))
     _coverage(desk, page)
+    own_steps.at_the_years_end(desk, page)
     _report_upward(desk, page)
     if desk.story.feedback == "yes":
         _letters(desk, page)
@@ -245,6 +247,7 @@ def nothing_private_on(desk, person, page):
     if deputy and not deputy.leads:
         others = [turn for turn in desk.year.turns if turn.deputy is not deputy]
         secrets += [remark.text for turn in others for remark in turn.remarks]
+        secrets += [own_steps.PRIVATE_NOTE] if deputy.number else []
         secrets += (
             [ILLNESS]
             if any(not turn.takes_part for turn in others) and desk.year.turn_of(deputy) in desk.year.active

@@ -1,7 +1,7 @@
 """A hurried clerk lives through two years. She opens home, follows the main button and saves the form behind it."""
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from datetime import date, datetime, time, timedelta
 from urllib.parse import urljoin
 from zoneinfo import ZoneInfo
@@ -54,6 +54,7 @@ class Desk:
         self.unread = []  # (turn, remark) from the poster
         self.happened, self.last_page = set(), None
         self.todos_seen = set()
+        self.recorded = defaultdict(set)  # for whom an own step is on record, by the year and the step's name
 
     @property
     def year(self):

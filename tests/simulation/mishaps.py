@@ -7,7 +7,7 @@ from django.db import transaction
 from django.test import Client
 
 from evaluation.outcomes.succession.actions.seats import change_term
-from tests.simulation import second_report
+from tests.simulation import own_steps, second_report
 from tests.simulation.answers import note
 from tests.simulation.model import ILLNESS, VOTERS_OWN_WORDS
 from tests.simulation.page import Page, expect, words_of
@@ -15,6 +15,8 @@ from tests.simulation.page import Page, expect, words_of
 
 def before_a_step(desk):
     """Let one thing happen whose time has come, and return the page at which it ends."""
+    if desk.story.own_step != "no" and desk.office.is_first_year and desk.once("own step"):
+        return own_steps.add(desk)
     if desk.story.opinions == "poster" and desk.once("poster"):
         return _voters_write(desk)
     return _mishap(desk) if desk.office.is_first_year else None

@@ -87,6 +87,12 @@ ROADS = {
         "second_report": "After a poor result the deputy reports again within six months.",
     },
     "commends": {"no": "", "yes": "Outstanding deputies are chosen."},
+    "own_step": {
+        "no": "",
+        "appraisal": "The presidium gives each deputy a written appraisal.",
+        "report_back": "Each group reports back to its voters within three months.",
+        "for_poor": "Those with a poor result take a course within thirty days.",
+    },
     "other_level": {
         "no": "",
         "some": "Some of the deputies are the district's, whose term is its own.",

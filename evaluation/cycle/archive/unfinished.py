@@ -163,9 +163,7 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
     too_late = _("%(waiting)s. Read them first: after sealing they can only be referred or set aside.")
     unread = [too_late % {"waiting": line} for line in still_waiting(plan.assessments.all())]
     continuing = [*still_heard(plan), *unread, *_opinions_to_carry(plan), *going_on(plan, reader), *planning, *others]
-    return Unfinished(
-        first, running, still_owed(plan) + continuing + _left_undecided(plan) + _open_own_steps(plan), pages
-    )
+    return Unfinished(first, running, still_owed(plan) + continuing + _left_undecided(plan), pages)
 
 
 def _owes_revision() -> Exists:
@@ -173,7 +171,7 @@ def _owes_revision() -> Exists:
 
 
 def still_owed(plan: Plan) -> list[str]:
-    """Return a line for the returned reports and one for the corrected results that are open. Sealing ends neither."""
+    """Return a line each for the returned reports, corrected results and own steps that outlast the sealing."""
     own = todos_in(period_of(plan)).filter(subject_type="plan.assessment", subject_id=OuterRef("pk"))
     is_returned = _owes_revision() & Exists(own.filter(kind__in=OF_REPORTS))
     is_corrected = Exists(own.filter(kind=result.TELL_AGAIN.name))
@@ -184,14 +182,9 @@ def still_owed(plan: Plan) -> list[str]:
             [name for name, returned, _corrected in rows if returned],
         ),
         (result.TELL_AGAIN.title, [name for name, _returned, corrected in rows if corrected]),
+        (RECORD_OWN_STEP.title, [step.name for step in own_steps_of(plan) if open_parts(step)]),
     )
     return [_line(what, dict.fromkeys(names)) for what, names in lists if names]
-
-
-def _open_own_steps(plan: Plan) -> list[str]:
-    """Return a line about the office's own steps that are not finished, or none."""
-    names = [step.name for step in own_steps_of(plan) if open_parts(step)]
-    return [labelled(RECORD_OWN_STEP.title, join_words(names))] if names else []
 
 
 def _left_undecided(plan: Plan) -> list[str]:

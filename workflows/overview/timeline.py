@@ -83,6 +83,8 @@ class Timeline:
         step = self._steps.get(stage.key)
         if step and step.due_on:
             return _("By %(day)s") % {"day": days_words(step.due_on, step.due_on, self.plan.year)}
+        if stage.key == Stage.RECTIFICATION and self._rules.rectify_within:
+            return self._rules.rectify_within  # it stands in place of the stage's last day
         if due := self._counted(stage):
             return counted_words(due)
         return days_words(*self._schedule[stage.key], self.plan.year) if stage.key in self._schedule else ""

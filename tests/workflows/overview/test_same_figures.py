@@ -23,6 +23,7 @@ from tests.workflows import play
 from workflows.overview.home import HomePage
 from workflows.overview.onboarding import onboarding_steps
 from workflows.overview.stage_progress import progress_of
+from workflows.overview.timeline import Timeline
 
 pytestmark = [pytest.mark.slow, pytest.mark.pages]
 
@@ -82,3 +83,11 @@ def test_the_feedback_has_one_deadline_also_where_only_comments_are_left(town_pl
     at_home = next(stage["when"] for stage in year.stages if stage["label"] == "结果反馈")
     in_menu = progress_of(Plan.objects.get(), people.insider)["feedback"].day
     assert at_home == in_menu == Todo.objects.get(kind="outcome.read_remarks").due_on == date(2026, 12, 7)
+
+
+def test_the_plan_gives_a_counted_deadline_in_words_and_not_as_its_planned_days(town_plan, people):
+    for rule, value in {"feedback_days": 7, "rectify_within": "会后3个月内"}.items():
+        town_plan.parameters[rule] = {"value": value, "source": "local", "basis": ""}
+    town_plan.save()
+    when = {row.stage.key: row.when for row in Timeline(Plan.objects.get(), people.insider).rows}
+    assert ("月" in when["feedback"], when["rectification"]) == (False, "会后3个月内")

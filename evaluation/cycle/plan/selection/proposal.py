@@ -80,6 +80,12 @@ def left_off(plan: Plan, group_id: int | None = None) -> list[LeftOff]:
     ]
 
 
+def is_spread(plan: Plan) -> bool:
+    """Return whether the plan's coverage rule spreads the reports over the years, and so proposes who reports."""
+    rule = rules_of(plan).coverage
+    return bool(rule.every_years or (rule.once_a_term and rule.share_a_year))
+
+
 def _asked(plan: Plan, group_id: int | None, on: date | None = None) -> tuple[list[Candidate], Rule] | None:
     """The candidates and the coverage rule; None if the plan has no such rule or no term."""
     return _candidates_and_rule((plan, group_id, on))
@@ -89,8 +95,7 @@ def _asked(plan: Plan, group_id: int | None, on: date | None = None) -> tuple[li
 def _candidates_and_rule(asked: tuple[Plan, int | None, date | None]) -> tuple[list[Candidate], Rule] | None:
     plan, group_id, on = asked
     rules = rules_of(plan)
-    is_spread = rules.coverage.every_years or (rules.coverage.once_a_term and rules.coverage.share_a_year)
-    if plan.term is None or not is_spread:
+    if plan.term is None or not is_spread(plan):
         return None
     seats = eligible(plan, group_id)
     day = heard_on(plan)

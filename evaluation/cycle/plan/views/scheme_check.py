@@ -16,6 +16,8 @@ from evaluation.cycle.plan.models import OwnStep
 from evaluation.cycle.plan.own_steps.declaring import own_steps_of
 from evaluation.cycle.plan.parameters import PARAMETERS
 from evaluation.cycle.plan.recognition import Sentence, Unused
+from evaluation.cycle.plan.selection.categories import quotas_in
+from evaluation.cycle.plan.selection.proposal import eligible, is_spread
 from evaluation.cycle.plan.wording import words_for
 
 FEW_CLAUSES = 8
@@ -118,13 +120,26 @@ class SchemeCheck:
     def has_questions(self) -> bool:
         return bool(self.form.doubts_year or self.form.questions or self.unclear_rules or self.unclear_days)
 
+    @cached_property
+    def _quotas(self) -> list[Unused]:
+        """Return the clauses with numbers for the roster's categories, if the list of deputies will follow them."""
+        plan = self.form.plan
+        if is_spread(plan) or self.form["text_is"].value() != OF_RECORD:
+            return []
+        categories = set(eligible(plan).values_list("deputy__category", flat=True))
+        return [clause for clause in self.form.found.unused if quotas_in(clause.text, categories)]
+
+    @property
+    def _unused(self) -> list[Unused]:
+        return [clause for clause in self.form.found.unused if clause not in self._quotas]
+
     @property
     def unused_rules(self) -> list[UnusedClause]:
-        return [self._clause(unused) for unused in self.form.found.unused if unused.may_hold_rule]
+        return [self._clause(unused) for unused in self._unused if unused.may_hold_rule]
 
     @property
     def other_unused(self) -> list[UnusedClause]:
-        return [self._clause(unused) for unused in self.form.found.unused if not unused.may_hold_rule]
+        return [self._clause(unused) for unused in self._unused if not unused.may_hold_rule]
 
     @property
     def shows_other_unused(self) -> bool:
@@ -160,6 +175,8 @@ class SchemeCheck:
             words = _("The plan for %s, issued as it is") if is_own else _("A model for the plan for %s")
             names = ["title", "text_is", *["year"] * ("year" in form.fields and not form.doubts_year)]
             return [Line(topic, "", words % form.plan.year, [form[name] for name in names], ())]
+        if topic == "who":
+            return [Line(topic, "", clause.text, [], (clause.sentence,)) for clause in self._quotas]
         if topic == "items":
             count = len(listed(form["items"].value() or ""))
             words = _("Items: %d") % count

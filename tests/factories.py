@@ -9,7 +9,8 @@ from django.utils import timezone
 
 from documents.facts import VisitRecord
 from evaluation.base.cases.models import Case
-from evaluation.base.core.free_text.marks import without_marks
+from evaluation.base.core.free_text.marks import Mark
+from evaluation.base.core.free_text.personal_details import MASK, pieces
 from evaluation.base.roster.actions.enrol import Contact, add_departments
 from evaluation.base.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
 from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
@@ -170,6 +171,12 @@ def add_suggestion(case: Case, term: Term, **facts: Any) -> Suggestion:
     suggestion = Suggestion(case_ptr=case, term=term, **of_case, **facts)
     suggestion.save_base(raw=True, force_insert=True)  # the case's own row is left alone
     return suggestion
+
+
+def without_marks(text: str, marks: Sequence[Mark]) -> str:
+    """Return the text as a clerk leaves it who strikes out every highlighted passage."""
+    runs = pieces(text, [(mark.start, mark.end) for mark in marks])
+    return "".join(MASK if is_marked else run for run, is_marked in runs)
 
 
 def release_opinion(opinion: Opinion, by: Membership) -> Opinion:

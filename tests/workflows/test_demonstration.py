@@ -1,15 +1,18 @@
 """The demonstration's years and phone numbers. Its making: management/test_rehearse.py."""
 
+import re
 from datetime import date, timedelta
 
 import pytest
 
-from evaluation.base.core.free_text.personal_details import LANDLINE, MOBILE
 from tests.once import ROOT
 from tests.upgrade.offered import PACKAGES
 from workflows.rehearsal.demonstration import parts
 
 NO_AREA, ALL_DIGITS = "0000", "0123456789"
+# The usual groupings only: in source files, the rule that masks would also match rows of figures.
+MOBILE = re.compile(r"(?<!\d)(?:\+?86[\s-]?)?1[3-9]\d[\s-]?\d{4}[\s-]?\d{4}(?!\d)")
+LANDLINE = re.compile(r"(?<![\d.])(?:\(0\d{2,3}\)|0\d{2,3})[\s-]?[2-9]\d{2,3}[\s-]?\d{4}(?!\d)")
 TEXTS = {".py", ".po", ".html", ".toml", ".md", ".txt"}
 
 

@@ -57,7 +57,7 @@ class Preview:
         marked: dict[str, str] = {}
         for _heading, text in self.texts:
             passages = {text[mark.start : mark.end]: kinds[mark.kind] for mark in marker(text)}
-            numbers = {text[start:end] for start, end in privacy.spans_of(text, privacy.NUMBERS)}
+            numbers = {text[start:end] for start, end in privacy.likely_numbers_in(text)}
             marked |= {
                 passage: kind for passage, kind in passages.items() if not any(passage in number for number in numbers)
             }
@@ -79,6 +79,6 @@ class Preview:
     def parts(self, hidden: Collection[str]) -> Iterator[tuple[str, Runs, str]]:
         """Each text's heading, its runs with the marked ones flagged, and the public's version if that differs."""
         for heading, text in self.texts:
-            spans = [*privacy.spans_of(text, privacy.NUMBERS), *privacy.places_of(text, {*self.passages, *hidden})]
+            spans = [*privacy.likely_numbers_in(text), *privacy.places_of(text, {*self.passages, *hidden})]
             public = privacy.masked(text, hidden)
             yield heading, list(privacy.pieces(text, spans)), public if public != text else ""

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from evaluation.base.cases.history import WITH_RECORDING, public_step
 from evaluation.base.cases.models import Step
 from evaluation.base.cases.taking_back import name_of_step, words_of_step
-from evaluation.base.core.free_text.personal_details import without_numbers
+from evaluation.base.core.free_text.personal_details import masked
 from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.core.recording import recordings_of
 from evaluation.base.core.transitions import allowed
@@ -178,8 +178,8 @@ class ConcernPage:
 
     def _as_read(self, words: str) -> str:
         """The voter's words, with numbers only for those who may read the telephone number."""
-        masked = without_numbers(words)
-        return words if masked == words or self.reads_phone else masked
+        shown = masked(words)
+        return words if shown == words or self.reads_phone else shown
 
     def _note(self, step: Step, steps: list[Step]) -> str:
         if not words_of_step(step):
@@ -187,8 +187,8 @@ class ConcernPage:
         if step.action in IS_SOLVED:
             return self._as_read(step.words)
         later_words = (other.words for other in steps if other.action in IS_SOLVED)
-        masked = without_voters_numbers(self.concern, step.words, *later_words)
-        return step.words if masked == step.words or self.reads_phone else masked
+        shown = without_voters_numbers(self.concern, step.words, *later_words)
+        return step.words if shown == step.words or self.reads_phone else shown
 
     @property
     def own_case(self) -> str:

@@ -5,7 +5,7 @@ import re
 from django.db.models import Q
 
 from evaluation.base.cases.models import CaseText
-from evaluation.base.core.free_text.personal_details import without_numbers
+from evaluation.base.core.free_text.personal_details import masked
 from evaluation.base.core.free_text.search import TextSearch, pairs_of
 from evaluation.base.roster.models import Membership
 from evaluation.work.station.models import Concern
@@ -16,7 +16,7 @@ NUMBER = re.compile(r"\d[\d -]{6}|@")  # seven digits, as in a local number, or 
 
 
 def index_concern(concern: Concern) -> None:
-    CaseText.objects.create(case=concern, pairs=pairs_of(without_numbers(concern.text), *words_of(concern.station)))
+    CaseText.objects.create(case=concern, pairs=pairs_of(masked(concern.text), *words_of(concern.station)))
 
 
 def texts(by: Membership, typed: str) -> TextSearch:

@@ -1,7 +1,6 @@
 """Finds the passages of a text that may identify a person. It does not use the database.
 
-A mark is a guess, and some names are missed. If a person reviews the text, marked passages are only highlighted. If the
-text is passed on without review, they are masked.
+A mark is a guess, and some names are missed. So it highlights a passage for a person to read, and changes no text.
 """
 
 import re
@@ -9,7 +8,7 @@ from collections.abc import Collection, Iterable, Iterator
 from itertools import pairwise
 from typing import Literal, NamedTuple
 
-from evaluation.base.core.free_text.personal_details import MASK, NUMBERS, Span, pieces, places_of, spans_of
+from evaluation.base.core.free_text.personal_details import Span, likely_numbers_in, places_of, spans_of
 
 Kind = Literal["number", "name", "address", "health", "description"]
 
@@ -31,7 +30,7 @@ _ILLNESS = re.compile(
 # Such a number may be a telephone, a bank card or a licence plate, but also an amount or a file number.
 _OTHER_NUMBER = re.compile(r"(?<![\d.])\d{7,}(?![\d.元万亿米吨亩人平])|[\u4e00-\u9fff][A-Z][·\s]?[A-Z0-9]{5,6}")
 _RULES: dict[Kind, tuple[re.Pattern[str], ...]] = {
-    "number": (*NUMBERS, _OTHER_NUMBER),
+    "number": (_OTHER_NUMBER,),
     "description": (_I_AM,),
     "address": (_I_LIVE, _DOOR),
     "health": (_ILLNESS,),
@@ -55,6 +54,7 @@ def marks_in(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) 
     """
     people = [*_tagged_names(text, spare), *places_of(text, (name for name in names if name not in spare))]
     marks = {Mark(*span, "name") for span in people}
+    marks |= {Mark(*span, "number") for span in likely_numbers_in(text)}
     marks |= {Mark(*span, kind) for kind, patterns in _RULES.items() for span in spans_of(text, patterns)}
     return sorted(marks)
 
@@ -76,14 +76,3 @@ def _tagged_names(text: str, spare: Collection[str]) -> Iterator[Span]:
             given_name = following if len(word) == 1 and following.isalpha() else ""
             yield start, start + len(word) + len(given_name)
         start += len(word)
-
-
-def without_marks(text: str, marks: Iterable[Mark]) -> str:
-    """Replace the marked passages with ×××."""
-    spans = [(mark.start, mark.end) for mark in marks]
-    return "".join(MASK if is_inside else run for run, is_inside in pieces(text, spans)) if spans else text
-
-
-def without_details(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) -> str:
-    """Replace every passage that `marks_in` finds with ×××."""
-    return without_marks(text, marks_in(text, names, spare))

@@ -13,7 +13,6 @@ from documents.papers import render
 from documents.speaking import in_chinese
 from documents.spelling import comparable
 from documents.statements.speeches import comment_on, paragraphs_of
-from evaluation.base.core.free_text.marks import marks_in, without_marks
 from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.count.boxes import joint_boxes
@@ -219,7 +218,6 @@ def meeting_summary(meeting: Meeting) -> MeetingSummary:
 
 
 def for_the_record(remark: Remark) -> str:
-    """Return its words. Those with somebody's number or address give way to the office's wording, or are masked."""
-    homes = [mark for mark in marks_in(remark.text) if mark.kind == "address"]
-    masked = without_numbers(without_marks(remark.text, homes))
+    """Return its words. Those with somebody's number give way to the office's wording, or are masked."""
+    masked = without_numbers(remark.text)
     return remark.text if masked == remark.text else remark.wording or masked

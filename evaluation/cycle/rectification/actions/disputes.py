@@ -3,6 +3,7 @@
 from django.utils import timezone
 
 from documents.statements.problems import item_reopened
+from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
@@ -10,7 +11,6 @@ from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.rectification.actions.items import reopen_item, return_item
 from evaluation.cycle.rectification.errors import NotSignedOff
 from evaluation.cycle.rectification.models import Dispute
-from evaluation.cycle.rectification.problems.discretion import as_passed_on
 from evaluation.cycle.rectification.states import DONE, ItemState
 from evaluation.cycle.rectification.transitions import ACCEPT_DISPUTE, REOPEN, RETURN, TAKE_BACK_RULING, UPHOLD
 
@@ -55,7 +55,7 @@ def uphold_item(
 
 def _rule(dispute: Dispute, reason: str, passed_on: str) -> None:
     dispute.reason = reason_given(reason)
-    dispute.passed_on = as_passed_on(clean_text(passed_on, LONGEST_NOTE), dispute.item)[:LONGEST_NOTE]
+    dispute.passed_on = without_numbers(clean_text(passed_on, LONGEST_NOTE))
     dispute.ruled_on = timezone.localdate()
     dispute.save(update_fields=["reason", "passed_on", "ruled_on"])
 

@@ -13,6 +13,7 @@ from documents.photographs import UnreadablePhotograph
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.forms.photos import SmallPhoto
+from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.base.core.recording import entry_of
 from evaluation.base.core.transitions import Facts, Logged, action
 from evaluation.base.roster.models import Mandate, Membership, PriorReport
@@ -22,7 +23,6 @@ from evaluation.cycle.rectification.days import check_after, check_day
 from evaluation.cycle.rectification.errors import BadEvidence, DayPassed, StillInOffice, VoterUnanswered, WordsNeeded
 from evaluation.cycle.rectification.evidence import is_acceptable, without_position
 from evaluation.cycle.rectification.models import Evidence, Item, ListClosing
-from evaluation.cycle.rectification.problems.discretion import without_voters
 from evaluation.cycle.rectification.problems.following import cause_to_end
 from evaluation.cycle.rectification.queries import closing_of, has_left_office, is_sealed
 from evaluation.cycle.rectification.states import DisputeState, ItemState
@@ -175,7 +175,7 @@ def _words(text: str) -> Facts:
 def return_item(*, item: Item, remarks: str, by: Membership) -> Logged[Item]:
     """Return a submitted item, saying what is still missing."""
     check_after(by, item, HAND_IN, gettext("That is the day on which sign-off was requested."))
-    return Logged(item, _words(without_voters(remarks, item)))
+    return Logged(item, _words(without_numbers(remarks)))
 
 
 @action(SIGN_OFF)
@@ -184,7 +184,7 @@ def sign_off_item(*, item: Item, by: Membership, remarks: str = "") -> Logged[It
     if item.disputes.filter(state=DisputeState.WAITING).exists():
         raise VoterUnanswered
     check_after(by, item, HAND_IN, gettext("That is the day on which sign-off was requested."))
-    return Logged(_settled(item), _words(without_voters(remarks, item) if remarks else "销号"))
+    return Logged(_settled(item), _words(without_numbers(remarks) if remarks else "销号"))
 
 
 @action(END)
@@ -194,7 +194,7 @@ def end_item(*, item: Item, by: Membership, reason: str = "") -> Logged[Item]:
     None is needed if the deputy's mandate has ended, or the office has referred its opinion or set it aside.
     """
     if reason.strip():
-        return Logged(_settled(item), _words(without_voters(reason, item)))
+        return Logged(_settled(item), _words(without_numbers(reason)))
     mandate = item.assessment.mandate
     if mandate is None or not has_left_office(item.assessment):
         if speaks_for_office(by, item.assessment) and (cause := cause_to_end(item)):
@@ -228,7 +228,7 @@ def resume_item(*, item: Item, reason: str, by: Membership) -> Logged[Item]:
 
 def _reopened(item: Item, reason: str, by: Membership) -> Logged[Item]:
     lock_assessments(item.assessment)
-    reason = without_voters(reason, item)
+    reason = without_numbers(reason)
     words = _words(reason)
     item.disputes.filter(state=DisputeState.UPHELD).update(state=DisputeState.ACCEPTED, reason="")
     closing = closing_of(item.assessment)

@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from documents.errors import Refusal
 from evaluation.base.cases.feedback import VoterFeedback
 from evaluation.base.cases.models import Step
-from evaluation.base.core.free_text.marks import marks_in, without_details
+from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.base.core.models import Recording
 from evaluation.base.core.recording import recordings_of
 from evaluation.base.core.transitions import Transition, allowed_among, may_record
@@ -24,7 +24,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.rectification.days import late_deadline
-from evaluation.cycle.rectification.models import Decision, Item
+from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.problems.courses import latest_of
 from evaluation.cycle.rectification.problems.following import cause_to_end, referred_to, set_aside_for, source_of
 from evaluation.cycle.rectification.problems.raised import answering_voters, voters_behind
@@ -236,7 +236,7 @@ class ItemPage:
         steps = self.item.steps.filter(action__in=PUBLIC_WORDS)
         followed = Exists(self.item.parts.exclude(opinion=None))
         entries = (steps if self.item.opinion_id else steps.filter(followed)).values_list("words", flat=True)
-        return [words for words in entries if marks_in(words, spare=[self.subject.plain_name])]
+        return [words for words in entries if without_numbers(words) != words]
 
     @property
     def deadline_warning(self) -> str:
@@ -287,7 +287,7 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
     """The item's timeline, oldest first, including deadline changes.
 
     `outside`: for the voter's look-up page. Omits who acted and the text of steps other than `PUBLIC_WORDS`, and
-    masks names, numbers and addresses.
+    masks people's numbers.
     """
     labels = {one.name: str(ItemState(str(one.to)).label) for one in (HAND_IN, RETURN, SIGN_OFF, END, CARRY_OVER)}
     labels |= dict.fromkeys((REOPEN.name, RESUME.name), _("Reopen item"))
@@ -300,7 +300,7 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
     for step in item.steps.select_related("by__user", "by__deputy", "recording__entered_by__user", "recording__deputy"):
         if outside and step.action == ESCALATE.name and _was_done_before(item, step):
             continue
-        what, note = labels.get(step.action, _("Progress")), for_voters(step.words, item) if outside else step.words
+        what, note = labels.get(step.action, _("Progress")), without_numbers(step.words) if outside else step.words
         if step.action == APPROVE.name and step.due_on:
             note, former = _span(former, step.due_on), step.due_on
         if step.action == PLAN.name and step.due_on:
@@ -329,11 +329,6 @@ def _was_done_before(item: Item, escalation: Step) -> bool:
     """Whether the work was entered after this escalation, with an earlier day."""
     done = item.steps.filter(pk__gt=escalation.pk, action__in=(HAND_IN.name, FINISH.name))
     return done.filter(at__date__lt=localdate(escalation.at)).exists()
-
-
-def for_voters(text: str, about: Item | Decision | Opinion) -> str:
-    """Nobody reads an entry before the voter does, so all that is marked in it is masked."""
-    return without_details(text, spare=[about.assessment.subject.plain_name])
 
 
 def _span(former: date | None, day: date) -> str:

@@ -22,7 +22,7 @@ from evaluation.base.core.forms.doubts import question
 from evaluation.base.core.free_text.marks import Mark, marks_in
 from evaluation.base.core.models import Todo
 from evaluation.base.core.recording import recording
-from evaluation.base.core.templatetags.marks import highlighted
+from evaluation.base.core.templatetags.marks import highlighted, printed_note
 from evaluation.base.core.transitions import allowed
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Membership
@@ -161,11 +161,19 @@ class _Row(SheetRow):
             self.below = gettext("A general opinion. It is taken up only if you tick it or enter a measure.")
         elif "problem" in self.fields and not (self.is_filled or is_wording(self.initial["problem"])):
             self.below = format_html('{}<p class="notice warning">{}</p>', self.below, MaskInWording.now)
-        if marks := self.item.marks:
+        self._add_notes(self.item)
+
+    def _add_notes(self, problem: Problem) -> None:
+        """Put under the row its marks, the masked form of its texts, and the wordings of its group."""
+        raised = problem.raised
+        if marks := problem.marks:
             advice = gettext("This may name a person. Read it, then tick the row or enter a measure.")
             words = highlighted(raised.problem, marks)
             self.below = format_html('{}<p>{} <small class="state wait">{}</small></p>', self.below, words, advice)
-        if wordings := self.sheet.wordings.get(self.item.opinion_id or 0):
+        for text in (raised.problem, self.stored.measure if self.stored else ""):
+            if note := printed_note(text):
+                self.below = format_html("{}{}", self.below, note)
+        if wordings := self.sheet.wordings.get(problem.opinion_id or 0):
             said = render_to_string("opinion/wordings.html", {"wordings": wordings})
             self.below = format_html("{}{}", self.below, said)
 

@@ -14,6 +14,7 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
 from documents.forms.answering import answer_form, posted
+from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.base.core.texts import bare
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.requests import name_office
@@ -28,7 +29,7 @@ from evaluation.cycle.rectification.actions import alerts
 from evaluation.cycle.rectification.forms.steps import LookUpForm, PartsResolvedForm, ResolvedForm
 from evaluation.cycle.rectification.models import Dispute, Item
 from evaluation.cycle.rectification.papers.items import DEEDS
-from evaluation.cycle.rectification.presenters.item import for_voters, history_of
+from evaluation.cycle.rectification.presenters.item import history_of
 from evaluation.cycle.rectification.problems.raised import answers_to, is_followed, items_of
 from evaluation.cycle.rectification.states import DisputeState, ItemState, Outcome
 from evaluation.work.station.queries import slip_of
@@ -146,18 +147,18 @@ def _can_be_judged(item: Item) -> bool:
 
 def _as_read_by(opinion: Opinion, text: str) -> str:
     """Return the text for whoever sent the opinion. Their own words stand on the page anyway, and need no mask."""
-    return text if text in opinion.own_words else for_voters(text, opinion)
+    return text if text in opinion.own_words else without_numbers(text)
 
 
 def _section(opinion: Opinion, chain: list[Item], disputes: dict[int, Dispute], *, is_part: bool) -> dict[str, object]:
-    """Other people's words are masked. The office wrote its answer for this voter."""
+    """Numbers in other people's words are masked. The office wrote its answer for this voter."""
     item, suggestion = chain[-1], next((each.taken_up_as for each in chain[::-1] if each.taken_up_as), None)
-    further = [event | {"note": for_voters(str(event["note"]), item)} for event in public_history(suggestion)]
+    further = [event | {"note": without_numbers(str(event["note"]))} for event in public_history(suggestion)]
     return {
         "item": item,
         "is_part": is_part,
         "problem": "" if item.is_proposal else _as_read_by(opinion, item.problem),
-        "measure": for_voters(item.measure, item),
+        "measure": without_numbers(item.measure),
         "steps": [step for each in chain for step in history_of(each, outside=True)],
         "suggestion": suggestion,
         "further": further,

@@ -17,7 +17,7 @@ from documents.forms.seen import decides_on
 from documents.statements.headings import POINT_NUMBER
 from evaluation.base.core.forms.doubts import tick_for
 from evaluation.base.core.free_text.submissions import LONGEST
-from evaluation.base.core.templatetags.marks import highlighted
+from evaluation.base.core.templatetags.marks import highlighted, printed_note
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.actions.run_sheet import add_remark, change_remark
 from evaluation.cycle.meeting.models import Remark
@@ -143,9 +143,9 @@ class OpinionSheetRow(SheetRow):
         return None
 
     def _note(self, about: Assessment, origin: Origin, text: str) -> None:
-        """Put under the row its marks while it waits, and the voter's own words if it has others."""
+        """Put under the row its marks while it waits, its masked form, and the voter's own words if it has others."""
         raw_words = origin.text if isinstance(origin, Remark) else origin.own_words
-        facts: dict[str, object] = {"raw_words": raw_words if raw_words != text else ""}
+        facts: dict[str, object] = {"raw_words": raw_words if raw_words != text else "", "printed": printed_note(text)}
         if self.item and self.item.state == WAITING and (marking := self.sheet.markers[about](text)):
             facts |= {"words": highlighted(text, marking.marks), "reasons": marking.reasons, "prefix": self.prefix}
             self.fields["passes"].widget.attrs["aria-describedby"] = f"{self.prefix}-words"

@@ -4,12 +4,12 @@ from django import template
 from django.urls import reverse
 from django.utils.functional import Promise
 
-from evaluation.base.core.free_text.personal_details import without_numbers
+from evaluation.base.core.free_text.personal_details import masked
 from evaluation.outcomes.public.models import Site
 from evaluation.outcomes.public.tables import SHOWN_AS
 
 register = template.Library()
-register.filter("without_numbers", without_numbers)
+register.filter("without_numbers", masked)
 
 
 @register.filter

@@ -7,7 +7,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from documents.speaking import speak_of
-from evaluation.base.core.free_text.personal_details import without_numbers
+from evaluation.base.core.free_text.personal_details import masked
 from evaluation.base.roster.requests import name_office
 from evaluation.cycle.opinion.queries import open_poster, with_public_report
 from evaluation.cycle.report.queries import reports
@@ -24,5 +24,5 @@ def report_for_voters(request: HttpRequest, code: str, number: int) -> HttpRespo
     report = get_object_or_404(reports().filter(assessment__in=with_public_report(poster)), assessment=number)
     name_office(request, poster.plan.congress)
     speak_of(poster.plan.subjects)
-    facts = {"poster": poster, "subject": report.assessment.subject, "text": without_numbers(report.text)}
+    facts = {"poster": poster, "subject": report.assessment.subject, "text": masked(report.text)}
     return render(request, "public/report_for_voters.html", facts)

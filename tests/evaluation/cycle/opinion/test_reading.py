@@ -72,6 +72,7 @@ def test_a_mark_only_highlights_and_a_number_is_masked(about, clerk):
     (opinion,) = arrive(about, "栾桂芳家门口路不平，电话13912345678")
     tab = sheet(clerk, about)
     assert tab.root.xpath("//mark/text()") == ["栾桂芳", "13912345678"]
+    assert "打印和转告时显示为：栾桂芳家门口路不平，电话×××" in tab.text
     tick(tab, opinion).press()
     assert summary(about) == [("栾桂芳家门口路不平，电话×××", 1)]
     assert Opinion.objects.get().own_words == opinion.text

@@ -220,12 +220,12 @@ def test_a_dispute_keeps_a_list_open_and_comes_back_after_its_closing(assessment
 
 
 @pytest.mark.slow
-def test_a_voter_reads_no_name_number_or_address_in_a_progress_note(five, people):
-    note = "唐小溪已联系村民王桂兰，电话13912345678，到幸福路12号看过"
+def test_a_voter_reads_a_progress_note_as_written_but_for_its_numbers(five, people):
+    note = "春耕前已联系村民王桂兰，电话13912345678，到幸福路12号看过"
     item = handed_in(listed(five[ROAD], people.insider), people.deputy, note)
-    page = looked_up(ROAD)
-    assert [words for words in ("唐小溪已联系", "王桂兰", "13912345678", "12号") if words in page] == ["唐小溪已联系"]
-    assert "<mark>13912345678</mark>" in sign_in(people.deputy).get(reverse("item", args=[item.code])).text
+    printed = "春耕前已联系村民王桂兰，电话×××，到幸福路12号看过"
+    assert printed in looked_up(ROAD)
+    assert printed in sign_in(people.deputy).get(reverse("item", args=[item.code])).text
 
 
 @pytest.mark.slow

@@ -61,7 +61,7 @@ def test_each_part_of_a_split_opinion_has_its_outcome_and_its_answer(people, sig
     assert Dispute.objects.get().item.problem == "灯不亮"
 
 
-def test_a_voter_reads_their_own_words_whole_and_other_peoples_masked(people, signed_in, client):
+def test_a_voter_reads_their_own_words_and_the_offices_wording_whole(people, signed_in, client):
     town = Town(people, signed_in, channels=["visit", "web"])
     code = posted(town, "路口缺红绿灯，栾桂芳家没水", "problem").private_code
     town.sheet().enter(cell(town.raised()[0], "text"), "路口缺红绿灯|栾桂芳家没水").press()
@@ -74,8 +74,7 @@ def test_a_voter_reads_their_own_words_whole_and_other_peoples_masked(people, si
     page = client.post(reverse("look_up"), {"code": code}).text
     assert "第1条：路口缺红绿灯" in page
     assert "已列入整改清单：路口缺红绿灯" in page
-    assert "已列入整改清单：村民×××反映没水" in page
-    assert "周秀英" not in page
+    assert "已列入整改清单：村民周秀英反映没水" in page
 
 
 @pytest.mark.parametrize(("done", "is_told"), [(1, False), (0, True)])

@@ -1,8 +1,13 @@
 import pytest
 
-from evaluation.base.core.free_text.marks import without_details
+from evaluation.base.core.free_text.marks import marks_in
 from evaluation.base.core.templatetags.marks import marked
 from tests.evaluation.base.core.free_text.marked_names import measure
+from tests.factories import without_marks
+
+
+def without_details(text, names=(), spare=()):
+    return without_marks(text, marks_in(text, names, spare))
 
 
 @pytest.mark.parametrize(
@@ -26,7 +31,7 @@ from tests.evaluation.base.core.free_text.marked_names import measure
         ("加我VX：Lan-2020x，QQ号是876543，或wxid_a1b2c3d4", "加我VX：×××，QQ号是×××，或×××"),
     ],
 )
-def test_what_tells_who_somebody_is_is_masked(text, left):
+def test_what_tells_who_somebody_is_is_marked(text, left):
     assert without_details(text) == left
 
 

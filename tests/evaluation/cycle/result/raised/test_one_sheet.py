@@ -234,12 +234,12 @@ def test_each_link_of_the_telling_sheet_presets_the_source_that_it_names(town, l
     assert [raised.source for raised in here.raised()] == [source]
 
 
-@pytest.mark.parametrize("said", ["增加夜间门诊 方阿姨13900000000", "我家住东山村三组1390号，增加夜间门诊"])
-def test_the_minutes_print_no_telephone_number_or_address_of_a_remark(town, said):
+def test_the_minutes_print_a_remark_as_it_was_said_but_for_its_numbers(town):
+    said = "建设路18号要增加夜间门诊 方阿姨13900000000"
     here = town().meets()
     here.sheet((TANG, said, "问题"), source="comment").press()
     minutes = meeting_record(Meeting.objects.get()).what_was_said
-    assert ("增加夜间门诊" in minutes, "1390" in minutes) == (True, False)
+    assert "建设路18号要增加夜间门诊 方阿姨×××" in minutes
 
 
 @pytest.mark.parametrize(("ended", "day", "is_told"), [(30, "", True), (0, "", False), (30, "own", False)])

@@ -12,7 +12,7 @@ from documents.placeholder import P
 from documents.statements import feedback
 from documents.statements.count import day_words
 from documents.statements.parts import PartRow, under_a_heading
-from documents.statements.problems import evidence_given, origin_of_items, what_follows
+from documents.statements.problems import deadline_in_brackets, evidence_given, origin_of_items, what_follows
 from documents.statements.result import was_told_to_you
 
 
@@ -179,7 +179,7 @@ class ItemRow:
     source: Annotated[str, P("问题来源", "source of the problem (评议意见, 征求意见, 自查)")] = ""
     measure: Annotated[str, P("整改措施", "the measure; may be empty")] = ""
     responsible: Annotated[str, P("责任人", "who is responsible; may be empty")] = ""
-    due_on: Annotated[date | None, P("完成时限", "completion deadline; may be empty")] = None
+    due_on: Annotated[date | str | None, P("完成时限", "completion deadline; may be empty")] = None
     progress: Annotated[str, P("整改情况", "action taken; may be empty")] = ""
     state: Annotated[str, P("办理结果", "status (已办结, 整改中); may be empty")] = ""
     carried: Annotated[bool, P("上年遗留", "carried over from an earlier year")] = False
@@ -187,7 +187,7 @@ class ItemRow:
     @property
     def outcome(self) -> Annotated[str, P("办理结论", "status as a report words it (已办结, 正在整改); may be empty")]:
         if self.state == "整改中":
-            return "正在整改" + (f"（完成时限{day_words(self.due_on)}）" if self.due_on else "")
+            return "正在整改" + deadline_in_brackets(self.due_on)
         return self.state.replace(DISPUTED, "办结后群众有异议").replace("申请销号", "已报请核实")
 
 
@@ -223,7 +223,7 @@ class RectifyNotice(OfItems, Deadlines):
 
     def work_due(self) -> tuple[date | None, ...]:
         """Without sign-off the notice asks for the plan alone."""
-        return tuple(item.due_on for item in self.items if self.round.signs_off)
+        return tuple(item.due_on for item in self.items if self.round.signs_off and not isinstance(item.due_on, str))
 
     def as_signed_on(self, day: date) -> RectifyNotice:
         return replace(self, **self.deadlines_on(day))

@@ -44,7 +44,7 @@ class MeasureRow:
     name: Annotated[str, P("姓名", "deputy")]
     problem: Annotated[str, P("问题", "the problem")]
     measure: Annotated[str, P("整改措施", "the measure; may be empty")] = ""
-    due_on: Annotated[date | None, P("完成时限", "completion deadline; may be empty")] = None
+    due_on: Annotated[date | str | None, P("完成时限", "completion deadline; may be empty")] = None
     outcome: Annotated[str, P("办理情况", "what became of it; may be empty")] = ""
 
 

@@ -120,8 +120,15 @@ def earlier_measures(earlier: EarlierMeasures | None) -> str:
     return f"{counted}。{named}{_overdue(earlier.overdue)}{_resumed(earlier.reopened)}"
 
 
+def deadline_in_brackets(due: date | str | None) -> str:
+    """Return a measure's deadline, or the words in its place, as a note in brackets; nothing if it has neither."""
+    if not due:
+        return ""
+    return f"（{due}）" if isinstance(due, str) else f"（完成时限{day_words(due)}）"
+
+
 def _open_measure(row: MeasureRow) -> str:
-    return f"{row.name}“{_bare(row.problem)}”" + (f"（完成时限{day_words(row.due_on)}）" if row.due_on else "")
+    return f"{row.name}“{_bare(row.problem)}”" + deadline_in_brackets(row.due_on)
 
 
 def _open_with(row: OpenRow) -> str:

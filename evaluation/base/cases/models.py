@@ -40,6 +40,7 @@ class Step(models.Model):
     action = models.CharField(max_length=60)  # the audit event name, such as "suggestion.hand_over"
     words = models.TextField(blank=True)  # the reason for the step, or a description of what was done
     due_on = models.DateField(null=True, blank=True)  # the deadline set by this step
+    due_words = models.CharField(max_length=20, blank=True, default="", db_default="")  # or the words in its place
     recording = models.ForeignKey("core.Recording", models.PROTECT, null=True, blank=True, related_name="+")
     # a list of `changes.Change`, used to undo the step; null if none were stored
     changes = models.JSONField(null=True, blank=True)

@@ -36,6 +36,7 @@ class OfCase[M: Model](Transition[M]):
             action=self.name,
             words=words,
             due_on=due_on,
+            due_words=str(facts.get("due_words") or ""),
             at=happened_at(by),
             recording=recording_of(by),
             changes=changes_between(before, snapshot_of(touched)) if before else None,

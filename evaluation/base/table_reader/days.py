@@ -45,6 +45,25 @@ def in_year(value: object, year: object) -> str | None:
     return f"{year}年{text}" if re.match(r"[\d一二三四五六七八九十]{1,2}\s*月", text) else None
 
 
+def as_last_day(typed: str, today: date) -> str:
+    """Reword a deadline that names a month or a year as its last day, such as 3月底. Any other stays a day.
+
+    年底, 今年, 明年 and 月底 are counted from `today`. A month without a year is left without one.
+    """
+    text = re.sub(r"(?:[之以]?前)?(?:完成)?$", "", unicodedata.normalize("NFKC", typed).strip())
+    rewordings = (
+        (r"^年内$|^年(?=[底末]$)|^今年", f"{today.year}年"),
+        (r"^明年", f"{today.year + 1}年"),
+        (r"^本?月[底末]$", f"{today.year}年{today.month}月"),
+        (r"^(20\d\d)[./-](\d{1,2})$", r"\1年\2月"),
+        (r"(?<=^\w{4}年)(?:年?[底末])?$", "12月"),
+        (r"月份?(?:月?[底末])?$", "月底"),
+    )
+    for pattern, replacement in rewordings:
+        text = re.sub(pattern, replacement, text, count=1)
+    return text
+
+
 def may_lack_nought(value: object) -> bool:
     """Whether it is a number such as 6.1, which Excel also makes of 6.10."""
     return isinstance(value, float) and bool(re.fullmatch(r"(?!2\.3)(?:[1-9]|1[0-2])\.[123]", text_of(value)))

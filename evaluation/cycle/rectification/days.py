@@ -8,7 +8,7 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext
 
 from evaluation.base.core.recording import check_not_before, entry_of
-from evaluation.base.core.transitions import Transition
+from evaluation.base.core.transitions import Facts, Transition
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.models import Item
@@ -25,6 +25,11 @@ def check_after(by: Membership, item: Item, earlier: Transition[Item], what: str
     check_day(by, item.assessment)
     if entry_of(by) and (step := item.steps.filter(action=earlier.name).last()):
         check_not_before(by, step.at, what)
+
+
+def deadline_facts(due_on: date | None, due_words: str) -> Facts:
+    """Return what a step and the event log keep of a deadline."""
+    return {"due_words": due_words} if due_words else {"due_on": due_on.isoformat() if due_on else None}
 
 
 def early_deadline(due_on: date | None, planned_on: date | None) -> Iterator[str]:

@@ -78,6 +78,8 @@ class Item(Case, Worded):
     measure = models.TextField(_("measure"), blank=True)
     responsible = models.CharField(_("responsible person"), max_length=60, blank=True)
     due_on = models.DateField(_("due"), null=True, blank=True)
+    # Words in place of `due_on`, such as 长期坚持. An item that has them has no day, and so is never late.
+    due_words = models.CharField(max_length=20, blank=True, default="", db_default="")
     # the deputy proposed the item, and it is not approved yet
     is_proposal = models.BooleanField(default=False, db_default=False)
     # The office added the item itself, so only its deadline needs approval. Unknown for items approved before 0.6.0.
@@ -112,6 +114,11 @@ class Item(Case, Worded):
     def deadline(self) -> Deadline:
         """Return the deadline, which runs from the item's creation to `due_on`."""
         return Deadline(timezone.localdate(self.made_at), self.due_on)
+
+    @property
+    def due(self) -> date | str | None:
+        """Return the deadline as documents print it: a day, or the words in its place."""
+        return self.due_on or self.due_words or None
 
     @property
     def is_escalated(self) -> bool:

@@ -23,6 +23,7 @@ class ItemsTable(Table):
         "responsible",
         "state",
         "due_on",
+        "due_words",
         "escalated_at",
         "is_proposal",
         "proposed_due_on",

@@ -174,6 +174,7 @@ def _of_items(about: Assessment, account: Account, items: Sequence[Item], *, has
         yield ask_deputy(PLAN, about, earliest(due, *_days(unplanned)))
     if under_way := [item for item in items if item.state in {ItemState.UNDER_WAY, ItemState.RETURNED}]:
         last = stage_ends if under_way[0].needs_sign_off else None  # else the stage's day is for the measures
+        last = None if all(item.due_words for item in under_way) else last
         yield ask_deputy(CARRY_OUT, about, min(_days(under_way), default=last))
 
 

@@ -317,7 +317,7 @@ LEADS_TO = {step.name: step.to for step in (HAND_IN, RETURN, REOPEN, RESUME)}
 
 def state_by_steps(item: Item) -> str:
     """Return where its steps have led an item, had it not been carried over."""
-    state: str = ItemState.UNDER_WAY if item.measure and (item.due_on or not item.needs_sign_off) else ItemState.OPEN
+    state: str = ItemState.UNDER_WAY if item.measure and (item.due or not item.needs_sign_off) else ItemState.OPEN
     for name in (step.action for step in item.steps.all()):
         is_planned = name == PLAN.name and state == ItemState.OPEN
         state = LEADS_TO.get(name) or (ItemState.UNDER_WAY if is_planned else state)

@@ -115,7 +115,7 @@ def items_table(plan: Plan) -> Iterator[bytes]:
                 item.problem,
                 item.measure,
                 item.responsible,
-                item.due_on or "",
+                item.due or "",
                 state_words(item),
             )
             for item in with_disputes(items)

@@ -1,5 +1,6 @@
 """The fields of a sheet. Choices and days are typed as text, so that rows can be pasted and need no mouse."""
 
+import re
 from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import Any
@@ -12,10 +13,11 @@ from documents.forms.limits import LongTextField
 from documents.spelling import comparable
 from evaluation.base.core.recording import event_day_error
 from evaluation.base.table_reader.cells import squeezed
-from evaluation.base.table_reader.days import in_year, read_date
+from evaluation.base.table_reader.days import as_last_day, in_year, read_date
 from evaluation.cycle.plan.models import Assessment
 
 _LONGEST = 200  # characters of a typed choice or day
+DEADLINE_WORDS = ("立行立改", "长期坚持", "立行立改、长期坚持")  # what offices write in place of a day
 
 
 class KnownCell(forms.Field):
@@ -112,6 +114,8 @@ class SubjectCell(ChoiceCell):
 class DayCell(forms.Field):
     """The day on which something happened, as offices write it. Without a year, the last such day."""
 
+    default_error_messages = {"invalid": _("This is not a day. Write it like 2026-11-28.")}
+
     def __init__(self, **options: Any) -> None:
         super().__init__(**{"label": _("Day on which it happened"), **options})
 
@@ -123,7 +127,7 @@ class DayCell(forms.Field):
             return value if isinstance(value, date) else None
         day = (read_date(value) or self._without_year(value)) if len(value) <= _LONGEST else None
         if day is None:
-            raise forms.ValidationError(_("This is not a day. Write it like 2026-11-28."), code="invalid")
+            raise forms.ValidationError(self.error_messages["invalid"], code="invalid")
         return day
 
     def validate(self, value: date | None) -> None:
@@ -140,9 +144,21 @@ class DayCell(forms.Field):
 
 
 class DeadlineCell(DayCell):
-    """A day that may still be to come. Without a year, the first such day from `counted_from`, the row's own day."""
+    """A day that may still be to come. Without a year, the first such day from `counted_from`, the row's own day.
 
+    A month or a year is its last day. One of `DEADLINE_WORDS` is returned as text.
+    """
+
+    default_error_messages = {"invalid": _("This is not a deadline. Enter a day, a month, “立行立改” or “长期坚持”.")}
     counted_from: date | None = None
+
+    def to_python(self, value: Any) -> Any:
+        if not isinstance(value, str) or not squeezed(value):
+            return super().to_python(value)
+        words = re.sub(r"[,，;；]?并|[,，;；]", "、", squeezed(value)).rstrip("。")
+        if words in DEADLINE_WORDS:
+            return words
+        return super().to_python(as_last_day(value, self.counted_from or timezone.localdate()) or value)
 
     def _fault(self, _day: date | None) -> str:
         return ""

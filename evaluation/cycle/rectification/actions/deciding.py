@@ -12,6 +12,7 @@ from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.actions.folding import LINKS, fold, unfold
 from evaluation.cycle.rectification.actions.mistakes import discard
+from evaluation.cycle.rectification.days import deadline_facts
 from evaluation.cycle.rectification.errors import (
     DecidedAlready,
     ListedTwice,
@@ -126,7 +127,13 @@ def unlist_item(*, item: Item, by: Membership) -> Logged[None]:
 
 @action(APPROVE)
 def approve_item(
-    *, item: Item, by: Membership, problem: str = "", due_on: date | None = None, lock_version: int | None = None
+    *,
+    item: Item,
+    by: Membership,
+    problem: str = "",
+    due_on: date | None = None,
+    due_words: str = "",
+    lock_version: int | None = None,
 ) -> Logged[Item]:
     """Approve what the deputy proposed, in the office's words and with its deadline if they are given.
 
@@ -138,13 +145,15 @@ def approve_item(
         if item.assessment.items.filter(problem=problem.strip()).exists():
             raise ListedTwice
         word_anew(item, _worded(problem), by)
-    day = (due_on or item.proposed_due_on) if item.state != ItemState.OPEN else None
-    if day and day != item.due_on:
-        item.due_on, item.escalated_at = day, None
+    day = None if due_words else due_on or item.proposed_due_on
+    if item.state == ItemState.OPEN:
+        day, due_words = None, ""
+    if due_words or (day and day != item.due_on):
+        item.due_on, item.due_words, item.escalated_at = day, due_words, None
     item.is_proposal, item.proposed_due_on = False, None
     item.lock_version += 1
     item.save()
-    return Logged(item, {"due_on": day.isoformat() if day else None})
+    return Logged(item, deadline_facts(day, due_words))
 
 
 @action(TAKE_BACK_APPROVAL)

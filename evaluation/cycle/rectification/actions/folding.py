@@ -23,7 +23,7 @@ from evaluation.cycle.rectification.states import WITH_THE_DEPUTY, ItemState
 from evaluation.cycle.rectification.transitions import PLAN
 
 LINKS = ("opinion_id", "remark_id", "written_id", "point")
-_PLANNED = ("measure", "responsible", "due_on", "proposed_due_on", "state")
+_PLANNED = ("measure", "responsible", "due_on", "due_words", "proposed_due_on", "state")
 _OF_ITEM = (
     *_PLANNED,
     "code",
@@ -36,7 +36,7 @@ _OF_ITEM = (
     "is_borrowed",
     "is_unconfirmed",
 )
-_OF_STEP = ("at", "by_id", "action", "words", "due_on", "recording_id", "undone_action")
+_OF_STEP = ("at", "by_id", "action", "words", "due_on", "due_words", "recording_id", "undone_action")
 
 
 def fold(item: Item, whole: Item | None, by: Membership, overruled: Collection[str] = ()) -> dict[str, Any]:
@@ -112,6 +112,7 @@ def _hand_over(part: Item, whole: Item, by: Membership) -> None:
             measure="；".join(filter(None, (whole.measure.rstrip("。；"), part.measure))) if is_new else whole.measure,
             responsible=whole.responsible or part.responsible,
             due_on=due_on,
+            due_words=whole.due_words or part.due_words,
             lock_version=whole.lock_version,
             by=by if entry_of(by) else recording(by, on=timezone.localdate(written_at)),
         )
@@ -143,11 +144,14 @@ def _unfold(decision: Decision) -> tuple[Item | None, set[str]]:
 
 def _set_back(whole: Item, measure: str, joined: dict[str, Any]) -> set[str]:
     """Undo what a merge did to an item and its history. Return the fields that stay as somebody changed them since."""
-    before, after, now = joined["before"], joined["after"], _values(whole, *_PLANNED)
-    overruled = {name for name in ("measure", "responsible", "due_on") if now[name] != after[name]}
+    before, after = ({"due_words": ""} | joined[when] for when in ("before", "after"))  # earlier releases stored none
+    now = _values(whole, *_PLANNED)
+    overruled = {name for name in ("measure", "responsible", "due_on", "due_words") if now[name] != after[name]}
     if after.items() <= before.items() or (overruled and not before["measure"]):
         return overruled
     left = {name: before[name] if now[name] == after[name] else now[name] for name in _PLANNED}
+    if left["due_on"]:
+        left["due_words"] = ""
     if "due_on" in overruled:
         left["proposed_due_on"] = now["proposed_due_on"]
     elif left["due_on"] != now["due_on"]:
@@ -162,7 +166,9 @@ def _set_back(whole: Item, measure: str, joined: dict[str, Any]) -> set[str]:
         withdraw_recordings(recordings_of(whole).filter(pk__in=merging.values("recording")))
         merging.delete()
     since.filter(words=now["measure"]).update(words=left["measure"])
-    since.filter(due_on=now["due_on"]).update(due_on=left["due_on"])
+    since.filter(due_on=now["due_on"], due_words=now["due_words"]).update(
+        due_on=left["due_on"], due_words=left["due_words"]
+    )
     return {name for name in overruled if left[name] == now[name]}
 
 

@@ -19,7 +19,7 @@ from evaluation.base.core.transitions import Facts, Logged, action
 from evaluation.base.roster.models import Mandate, Membership, PriorReport
 from evaluation.base.roster.states import SUBJECT_ROLES
 from evaluation.cycle.plan.actions.common import lock_assessments, reopen
-from evaluation.cycle.rectification.days import check_after, check_day
+from evaluation.cycle.rectification.days import check_after, check_day, deadline_facts
 from evaluation.cycle.rectification.errors import BadEvidence, DayPassed, StillInOffice, VoterUnanswered, WordsNeeded
 from evaluation.cycle.rectification.evidence import is_acceptable, without_position
 from evaluation.cycle.rectification.models import Evidence, Item, ListClosing
@@ -56,37 +56,47 @@ if TYPE_CHECKING:
 
 @action(PLAN)
 def plan_item(
-    *, item: Item, measure: str, responsible: str, due_on: date | None, lock_version: int, by: Membership
+    *,
+    item: Item,
+    measure: str,
+    responsible: str,
+    due_on: date | None,
+    lock_version: int,
+    by: Membership,
+    due_words: str = "",
 ) -> Logged[Item]:
     """Set the measure, person responsible and deadline (整改方案). `lock_version` is an optimistic lock.
 
     A deputy's deadline is a proposal, and replaces none that was approved. Only the office can change one that has
-    passed. A plan without sign-off needs no deadline.
+    passed. A plan without sign-off needs no deadline. `due_words` stand in place of a day; where a deadline needs
+    approval, only the office can set them.
     Raises ChangedMeanwhile, WordsNeeded, DayPassed.
     """
     if item.lock_version != lock_version:
         raise ChangedMeanwhile
     if not measure.strip() or not responsible.strip():
         raise WordsNeeded(field=Item._meta.get_field("measure").verbose_name)  # noqa: SLF001 - Django documents it
-    if due_on is None and item.needs_sign_off:
+    due_words = "" if due_on else due_words
+    is_approved = not item.needs_sign_off or speaks_for_office(by, item.assessment)
+    has_approved_words = due_words and (is_approved or due_words == item.due_words)
+    if due_on is None and item.needs_sign_off and not has_approved_words:
         raise WordsNeeded(field=gettext("Complete by"))
     check_day(by, item.assessment)
     former = item.due_on
     is_late = item.needs_sign_off and item.deadline.is_late(timezone.localdate())
     if former and former != due_on and is_late and by.role in SUBJECT_ROLES:
         raise DayPassed(day=date_format(former, "DATE_FORMAT"))
-    approved = due_on if not item.needs_sign_off or speaks_for_office(by, item.assessment) else item.approved_due_on
+    approved = due_on if is_approved else item.approved_due_on
     item.due_on, item.proposed_due_on = approved or due_on, None if approved == due_on else due_on
     if former != item.due_on:
         item.escalated_at = None  # the new deadline can be escalated again
-    item.measure, item.responsible = measure.strip(), responsible.strip()
+    item.measure, item.responsible, item.due_words = measure.strip(), responsible.strip(), due_words
     item.lock_version += 1
     if item.state == ItemState.OPEN:
         item.state = ItemState.UNDER_WAY
-    item.save(
-        update_fields=["measure", "responsible", "due_on", "proposed_due_on", "escalated_at", "lock_version", "state"]
-    )
-    return Logged(item, {"words": item.measure, "due_on": due_on.isoformat() if due_on else None})
+    deadline_fields = ["due_on", "due_words", "proposed_due_on", "escalated_at"]
+    item.save(update_fields=["measure", "responsible", *deadline_fields, "lock_version", "state"])
+    return Logged(item, {"words": item.measure, **deadline_facts(due_on, due_words)})
 
 
 @action(SUGGEST)

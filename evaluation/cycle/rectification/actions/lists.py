@@ -58,6 +58,7 @@ _CARRIED = (
     "responsible",
     "state",
     "due_on",
+    "due_words",
     "proposed_due_on",
     "escalated_at",
     "is_proposal",
@@ -196,7 +197,7 @@ def _successor(item: Item, assessment: Assessment) -> Item:
     if not successor.needs_sign_off:
         successor.is_proposal, successor.proposed_due_on = False, None
         successor.state = ItemState.UNDER_WAY if item.measure else ItemState.OPEN
-    elif item.due_on is None and not item.is_unconfirmed:
+    elif item.due is None and not item.is_unconfirmed:
         successor.state = ItemState.OPEN
     successor.save()
     return successor

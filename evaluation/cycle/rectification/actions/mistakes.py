@@ -127,6 +127,7 @@ def correct_item(
     if planned and planned.pk in entries:
         if str(planned.due_on or "") != before[f"step{planned.pk}_due_on"]:
             item.due_on, item.proposed_due_on, item.escalated_at = planned.due_on, None, None
+            item.due_words = ""
         item.measure = planned.words
         item.responsible = responsible.strip() or item.responsible
     item.lock_version += 1
@@ -185,6 +186,7 @@ def take_back_carry_over(*, item: Item, reason: str, by: Membership) -> Logged[I
     earlier.steps.filter(action=transitions.CARRY_OVER.name).delete()
     if item.steps.filter(action=transitions.PLAN.name).exists():
         earlier.measure, earlier.responsible, earlier.due_on = item.measure, item.responsible, item.due_on
+        earlier.due_words = item.due_words
     Step.objects.filter(case=item).update(case=earlier)
     item.evidence.update(item=earlier)
     item.disputes.update(item=earlier)

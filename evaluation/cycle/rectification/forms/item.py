@@ -42,6 +42,7 @@ from evaluation.cycle.rectification.transitions import (
     RETURN,
     SIGN_OFF,
     SUGGEST,
+    speaks_for_office,
 )
 from evaluation.cycle.result.work_deadline import limit_ends
 
@@ -89,9 +90,10 @@ class ItemForm(EntryForm):
             "due_on": item.due_on
             if request.membership.role not in SUBJECT_ROLES
             else item.proposed_due_on or item.due_on,
+            "due_words": item.due_words,
             "lock_version": item.lock_version,
         }
-        if item.state == ItemState.OPEN and not measure["due_on"]:
+        if item.state == ItemState.OPEN and not (measure["due_on"] or item.due_words):
             ends = limit_ends(item.assessment)
             measure["due_on"] = ends if ends and ends >= timezone.localdate() else None
         self.parts: dict[str, forms.Form] = {
@@ -102,10 +104,20 @@ class ItemForm(EntryForm):
             "dropping": self._part(DroppingForm, "dropping"),
         }
         vars(self.parts["measure"])["is_recorded"] = bool(self.fields and self.data.get(DAY))
-        self.parts["measure"].fields["due_on"].required = item.needs_sign_off
+        self._prepare_deadline(request.membership)
         self.parts["words"].fields["words"].required = pressed is not SIGN_OFF and pressed is not END
         self.parts["progress"].fields["text"].required = pressed is not FINISH
         vars(self.parts["words"])["unremarked"] = True
+
+    def _prepare_deadline(self, by: Membership) -> None:
+        """Ask for a day where the plan needs one. Words in its place are the office's to choose."""
+        item, part = self.item, self.parts["measure"]
+        if item.needs_sign_off and (by.role in SUBJECT_ROLES or not speaks_for_office(by, item.assessment)):
+            part.fields["due_words"].disabled = True
+            if not item.due_words:
+                del part.fields["due_words"]
+        has_words = "due_words" in part.fields and part["due_words"].value()
+        part.fields["due_on"].required = item.needs_sign_off and not has_words
 
     def _part(self, kind: type[forms.Form], name: str, initial: dict[str, Any] | None = None) -> forms.Form:
         """Bound if its button was pressed or something was typed into it."""

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.fields import DayField, ReasonField
 from documents.forms.limits import LongTextField
 from evaluation.base.core.wording import join_sentences
+from evaluation.cycle.plan.sheets.cells import DEADLINE_WORDS
 from evaluation.cycle.rectification.evidence import SeveralEvidenceField
 from evaluation.cycle.rectification.states import ItemSource
 
@@ -36,6 +37,9 @@ class MeasureForm(forms.Form):
     measure = LongTextField(label=_("Measure"), help_text=WITH_VOTER, widget=forms.Textarea(attrs={"rows": 4}))
     responsible = forms.CharField(label=_("Person responsible"), max_length=60)
     due_on = DayField(label=_("Complete by"))
+    due_words = forms.ChoiceField(
+        label=_("Or in place of a day"), choices=[(words, words) for words in ("", *DEADLINE_WORDS)], required=False
+    )
     lock_version = forms.IntegerField(widget=forms.HiddenInput, min_value=0)
 
     is_recorded = False  # a measure from paper keeps its deadline, even one that has passed
@@ -45,6 +49,12 @@ class MeasureForm(forms.Form):
         if day and not self.is_recorded and day < timezone.localdate() and day != self.initial.get("due_on"):
             raise forms.ValidationError(_("This date has passed. Choose a future date."))
         return day
+
+    def clean(self) -> dict[str, Any]:
+        typed = self.cleaned_data
+        if typed.get("due_on") and typed.get("due_words") and not self.fields["due_words"].disabled:
+            self.add_error("due_words", _("A measure has a day or these words. Empty one of them."))
+        return typed
 
 
 class ProgressForm(forms.Form):

@@ -127,7 +127,7 @@ def _row(item: Item) -> dict[str, Any]:
         "source": SOURCE_WORDS[ItemSource(item.source)],
         "measure": _bare(item.measure),
         "responsible": without_numbers(item.responsible),
-        "due_on": item.due_on,
+        "due_on": item.due,
         "progress": _progress(item),
         "state": state_words(item) + f"，{ITEM_UPHELD}" * (item.is_disputed and not item.awaits_ruling),
         "carried": item.source == ItemSource.LAST_YEAR,
@@ -212,17 +212,17 @@ def _plannings(item: Item) -> list[Step]:
     return [step for step in item.steps.all() if step.action == PLAN.name]
 
 
-def _row_on(item: Item, day: date | None, due_on: date | None) -> ItemRow:
+def _row_on(item: Item, day: date | None, due_on: date | str | None) -> ItemRow:
     """With the measure and the deadline of that day. `due_on`: the deadline, unless it was planned anew since."""
     row, steps = replace(ItemRow(**_row(item)), due_on=due_on), _plannings(item)
     known = [step for step in steps if day is None or timezone.localdate(step.at) <= day]
     if known == steps or (known and known[-1] == steps[-1]):
         return row
     if known:
-        return replace(row, measure=_bare(known[-1].words), due_on=known[-1].due_on)
+        return replace(row, measure=_bare(known[-1].words), due_on=known[-1].due_on or known[-1].due_words or None)
     if earlier := item.came_from:
         responsible = without_numbers(earlier.responsible)
-        return replace(row, measure=_bare(earlier.measure), responsible=responsible, due_on=earlier.due_on)
+        return replace(row, measure=_bare(earlier.measure), responsible=responsible, due_on=earlier.due)
     return replace(row, measure="", responsible="", due_on=None)
 
 
@@ -232,7 +232,7 @@ def rectify_notice(assessment: Assessment, number: int = 1) -> RectifyNotice:
     approved = list(_read(assessment).filter(pk__in=notices[number - 1] if notices else []))
     made_on = day_of(max(map(_approved_at, approved), default=None))
     rows = tuple(_row_on(item, made_on, _approved_by(item, made_on)) for item in approved)
-    latest = max((row.due_on for row in rows if row.due_on), default=None)
+    latest = max((row.due_on for row in rows if isinstance(row.due_on, date)), default=None)
     due, stage_ends = measures_due_on(assessment, made_on), rectification_ends(assessment, made_on)
     if number > 1 and made_on and due:
         due = due_if_late(assessment, made_on, due)
@@ -259,10 +259,10 @@ def rectify_notice(assessment: Assessment, number: int = 1) -> RectifyNotice:
     return replace(notice, **notice.deadlines_on(notice.made_on))
 
 
-def _approved_by(item: Item, day: date | None) -> date | None:
+def _approved_by(item: Item, day: date | None) -> date | str | None:
     """Return its deadline, unless the office approved that only after this day."""
     approvals = [timezone.localdate(step.at) for step in item.steps.all() if step.action == APPROVE.name]
-    return None if day and approvals and approvals[0] > day else item.approved_due_on
+    return None if day and approvals and approvals[0] > day else item.approved_due_on or item.due_words or None
 
 
 def _approved_at(item: Item) -> datetime:
@@ -283,7 +283,7 @@ def rectify_plan(assessment: Assessment, number: int = 1) -> RectifyPlan:
         round=round_of(assessment.plan, [assessment]),
         made_on=day,
         **about(assessment),
-        items=tuple(_row_on(item, day, item.due_on) for item in _read(assessment) if is_in_it(item)),
+        items=tuple(_row_on(item, day, item.due) for item in _read(assessment) if is_in_it(item)),
         is_further=number > 1,
     )
 

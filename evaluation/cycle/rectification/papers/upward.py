@@ -74,7 +74,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
             name=name_of(about),
             problem=without_numbers(item.problem),
             measure=without_numbers(item.measure),
-            due_on=item.due_on,
+            due_on=item.due,
             outcome="" if measured == counts.raised else _outcome(item),
         )
         for about in subjects
@@ -175,7 +175,7 @@ def _earlier_measures(plan: Plan, day: date, name_of: Callable[[Assessment], str
     for item in unresolved:
         by_name[name_of(item.assessment)].append(item)
     measures = tuple(
-        MeasureRow(name=name, problem=without_numbers(item.problem), due_on=item.due_on)
+        MeasureRow(name=name, problem=without_numbers(item.problem), due_on=item.due)
         for name, items in by_name.items()
         for item in items
     )

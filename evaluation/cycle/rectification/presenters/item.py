@@ -296,16 +296,17 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
     labels[APPROVE.name] = _("Approved by the office")
     if outside:  # 销号 is the office's word
         labels[SIGN_OFF.name] = _("Rectified, and checked by the office")
-    former = None
+    former: date | str | None = None
     for step in item.steps.select_related("by__user", "by__deputy", "recording__entered_by__user", "recording__deputy"):
         if outside and step.action == ESCALATE.name and _was_done_before(item, step):
             continue
         what, note = labels.get(step.action, _("Progress")), without_numbers(step.words) if outside else step.words
-        if step.action == APPROVE.name and step.due_on:
-            note, former = _span(former, step.due_on), step.due_on
-        if step.action == PLAN.name and step.due_on:
-            what = _("Measure and deadline set") if former in {None, step.due_on} else _("Deadline changed")
-            note, former = f"{note}（{_span(former, step.due_on)}）", step.due_on
+        due = step.due_on or step.due_words
+        if step.action == APPROVE.name and due:
+            note, former = _span(former, due), due
+        if step.action == PLAN.name and due:
+            what = _("Measure and deadline set") if former in {None, due} else _("Deadline changed")
+            note, former = f"{note}（{_span(former, due)}）", due
         elif step.action == PLAN.name:
             what = _("Measure drawn up")
         if outside and step.action not in PUBLIC_WORDS:
@@ -331,7 +332,7 @@ def _was_done_before(item: Item, escalation: Step) -> bool:
     return done.filter(at__date__lt=localdate(escalation.at)).exists()
 
 
-def _span(former: date | None, day: date) -> str:
-    """The date, or "old → new" if it was changed."""
-    days = [former, day] if former and former != day else [day]
-    return " → ".join(date_format(one, "DATE_FORMAT") for one in days)
+def _span(former: date | str | None, due: date | str) -> str:
+    """The deadline, or "old → new" if it was changed."""
+    deadlines = [former, due] if former and former != due else [due]
+    return " → ".join(each if isinstance(each, str) else date_format(each, "DATE_FORMAT") for each in deadlines)

@@ -187,7 +187,7 @@ class _Row(SheetRow):
         self.initial.update(
             (name, getattr(item, name)) for name in ("problem", "measure", "responsible", "lock_version")
         )
-        self.initial["due_on"] = item.proposed_due_on or item.due_on
+        self.initial["due_on"] = item.proposed_due_on or item.due
         self.show(no_problem="")
         can_leave = item.state == ItemState.OPEN and not item.came_from_id
         if not item.is_proposal:
@@ -207,6 +207,12 @@ class _Row(SheetRow):
     @property
     def is_declined(self) -> bool:
         return bool(self.cleaned_data.get("reason") or self.cleaned_data.get("no_problem"))
+
+    @property
+    def deadline(self) -> dict[str, Any]:
+        """Return the deadline as the actions take it: a day, or the words in its place."""
+        due = self.cleaned_data.get("due_on")
+        return {"due_on": None, "due_words": due} if isinstance(due, str) else {"due_on": due, "due_words": ""}
 
     @property
     def listed_alike(self) -> Item | None:
@@ -268,7 +274,7 @@ class _Row(SheetRow):
 
     def doubts(self) -> Iterator[str]:
         """Yield the sentences to confirm about the deadline. A limit that is over cannot be kept."""
-        due, day, ends = self.cleaned_data.get("due_on"), self.cleaned_data.get("day"), self._limit_ends
+        due, day, ends = self.deadline["due_on"], self.cleaned_data.get("day"), self._limit_ends
         yield from early_deadline(due, day)
         if self.assessment and ends and day and day <= ends and (late := late_deadline(due, ends)):
             yield f"{self.assessment.subject.name} · {late}"
@@ -313,7 +319,7 @@ class _Row(SheetRow):
                 item=item,
                 measure=typed["measure"],
                 responsible=typed.get("responsible") or item.responsible or item.assessment.subject.name,
-                due_on=typed["due_on"],
+                **self.deadline,
                 lock_version=item.lock_version,
                 by=self.recorder(by),
             )
@@ -324,12 +330,14 @@ class _Row(SheetRow):
         typed = self.cleaned_data
         measure, deadline = typed.get("measure", item.measure), typed.get("due_on")
         if self.rewords_proposal and (same := self.listed_alike):
-            item.measure, item.due_on = measure, deadline or item.due_on
+            item.measure = measure
+            if deadline:
+                item.due_on, item.due_words = self.deadline["due_on"], self.deadline["due_words"]
             item.responsible = item.responsible or item.assessment.subject.name
             decide_problem(assessment=item.assessment, raised=item, problem=same.problem, part_of=same, by=by)
             return Item.objects.get(pk=same.pk)
         return approve_item(
-            item=item, problem=typed.get("problem", ""), due_on=deadline, lock_version=item.lock_version, by=by
+            item=item, problem=typed.get("problem", ""), **self.deadline, lock_version=item.lock_version, by=by
         )
 
     def _add(self, by: Membership) -> Item:

@@ -50,7 +50,7 @@ class _Row(SheetRow):
     def prepare(self) -> None:
         item, about = self.item, self.item.assessment
         self.show(about=about.subject.name, year=str(about.plan.year))
-        self.show(problem=item.problem, measure=item.measure, due_on=item.due_on or "")
+        self.show(problem=item.problem, measure=item.measure, due_on=item.due or "")
 
     @property
     def is_filled(self) -> bool:  # never cached

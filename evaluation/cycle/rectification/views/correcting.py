@@ -55,7 +55,9 @@ class CorrectionForm(forms.Form):
         for step in self.steps:
             fields: dict[str, forms.Field] = {
                 f"day{step.pk}": DayField(label=_("Day on which it happened"), initial=timezone.localdate(step.at)),
-                f"words{step.pk}": _text(_("Measure") if step.due_on else _("Written details"), step.words),
+                f"words{step.pk}": _text(
+                    _("Measure") if step.action == PLAN.name else _("Written details"), step.words
+                ),
             }
             if step.due_on:
                 fields[f"due{step.pk}"] = DayField(label=_("Complete by"), initial=step.due_on)

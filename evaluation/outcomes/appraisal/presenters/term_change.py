@@ -145,7 +145,7 @@ class TermChange:
         )
         raised_in = first_years(named)
         for item in named:
-            deadline = [item.due_on, _days_overdue(item.due_on) if item.is_owed else None]
+            deadline = [item.due, _days_overdue(item.due_on) if item.is_owed else None]
             yield [
                 item.name,
                 _("Rectification"),

@@ -7,6 +7,7 @@ from datetime import date, timedelta
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from evaluation.base.cases.deadlines import months_after
 from evaluation.base.roster.models import Membership
@@ -62,7 +63,8 @@ class Timeline:
         count = 12 * (self._end.year - self._first.year) + self._end.month - self._first.month
         stride = -(-count // MOST_LABELS)
         firsts = (months_after(self._first, number) for number in range(0, count - stride + 1, stride))
-        return [(date_format(first, "M"), self._place_of(first)) for first in firsts]
+        as_month = pgettext("date format of a month", "M")
+        return [(date_format(first, as_month), self._place_of(first)) for first in firsts]
 
     @property
     def today(self) -> float | None:

@@ -119,7 +119,7 @@ REASONS: dict[str, Promise] = {
     "day_ahead": _("%(value)s is still to come. Enter the day of the report."),
     "year_ahead": _("The year %(value)s has not begun. Enter the year of the result."),
     "source_unused": _("This appraisal's rules take no “%(word)s” scores from a spreadsheet. They take: %(sources)s."),
-    "content_none": _("This cell says “%(value)s”, so the row was skipped."),
+    "content_none": _("This cell says “%(value)s”, so nothing is imported for it."),
     "row_continued": _("This row has no name. It was read as continuing the row of %(name)s above."),
     "phone_several": _("This cell has several numbers. Only %(value)s will be kept."),
     "phone_missing": _("%(name)s has no phone number."),

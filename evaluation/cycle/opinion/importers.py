@@ -1,10 +1,11 @@
 """Importing a list of opinions."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, timedelta
 from functools import cached_property
+from typing import cast
 
 from django.db.models import Q
 from django.shortcuts import get_object_or_404
@@ -26,7 +27,7 @@ from evaluation.base.roster.saving.undoing import Removal
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.names import meant_by
 from evaluation.base.table_reader.records import Reading
-from evaluation.cycle.opinion.actions.importing import errors_in, homes_in, import_opinions
+from evaluation.cycle.opinion.actions.importing import errors_in, homes_in, identity_of, import_opinions
 from evaluation.cycle.opinion.checks import check_open, clean_text
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import cited_among, is_cited
@@ -42,6 +43,7 @@ from evaluation.cycle.plan.states import Stage
 
 KEYS = {column.words[0]: key for key, column in OPINIONS.by_key.items()}
 UNTOUCHED = Q(state=OpinionState.UNREAD, topic=None, original="")
+_MAY_BE_UNSAID = ({"place"}, {"channel"}, {"channel", "place"})
 LONG_BEFORE = timedelta(days=183)  # such a day is nearer to the collection if it is read as of the next year
 
 
@@ -72,16 +74,22 @@ class OpinionsImporter(ReplacingImporter):
         return reverse("list_opinions")
 
     def on_record(self, reading: Reading) -> Iterator[OnRecord]:
-        """Pair by deputy, day and words. A corrected list may have changed the day or the words."""
+        """Pair the rows that agree in all that the file states. A corrected list may have changed one of the values."""
         homes = homes_in(self.plan, self.by)
         opinions = Opinion.objects.filter(assessment__in=homes.values()).order_by("pk")
         stored = [_row(opinion, "", opinion.pk) for opinion in opinions]
         values = {
             each.pk: {"channel": each.channel, "place": each.place, "is_problem": each.is_problem} for each in opinions
         }
-        listed = [replace(row, alike=row.alike[:2]) for row in self._listed(reading, homes)]
+        listed = list(self._listed(reading, homes))
         records = {record.row: record for record in reading.records}
-        for before, after in pairs_of(stored, listed, loosely=reading.replacing):
+        for row in stored:
+            row.alike = (*(_without(row, unsaid) for unsaid in _MAY_BE_UNSAID), *row.alike[:3])
+        for row in listed:
+            unsaid = {field for field in ("channel", "place") if not reading.says(records[row.source], field)}
+            as_stated = (_without(row, fields) if fields <= unsaid else object() for fields in _MAY_BE_UNSAID)
+            row.alike = (*as_stated, *(row.alike[:3] if reading.replacing else ()))
+        for before, after in pairs_of(stored, listed, loosely=True):
             yield OnRecord(records[after.source], values[before.source])
 
     def check(self, reading: Reading) -> None:
@@ -131,7 +139,7 @@ class OpinionsImporter(ReplacingImporter):
             row = _row(opinion, names[opinion.assessment_id], opinion.pk)
             row.imported = owners.get(opinion.pk, 0)
             if opinion.pk in used or opinion.assessment_id in closed:  # another text may be another opinion
-                row.stays, row.alike = _("The office has already worked with it"), row.alike[:1]
+                row.stays, row.alike = _("The office has already worked with it"), row.alike[:2]
             stored.append(row)
         return stored, list(self._listed(reading, homes))
 
@@ -200,4 +208,11 @@ def _row(opinion: Opinion, name: str, source: int) -> Row:
     about, day, text = opinion.assessment_id, opinion.heard_on, opinion.own_words
     channel = Channel(opinion.channel).label if opinion.channel in Channel.values else opinion.channel
     cells = day, str(channel), opinion.place, text, _("raises a problem") * opinion.is_problem
-    return Row((about, day, text), cells, name, cells, source, ((about, text), (about, day), (day, text)), (name,))
+    alike = (about, day, text), (about, text), (about, day), (day, text)
+    return Row(identity_of(opinion), cells, name, cells, source, alike, (name,))
+
+
+def _without(row: Row, unsaid: Collection[str]) -> tuple[object, ...]:
+    """Return the key of a row without the channel, the place, or both."""
+    *rest, channel, place = cast("tuple[object, ...]", row.key)
+    return *rest, None if "channel" in unsaid else channel, None if "place" in unsaid else place

@@ -10,7 +10,10 @@ MOST_NAMED = 12  # deputies whom a voter's form shows one below the other
 FLOOD = 60  # opinions over one poster on one day; from then on they are flagged, none is dropped
 
 NO_OPINION = "未提出具体意见"  # why such an answer is set aside
-_NO_OPINION = re.compile("(?:暂时?|目前)?(?:无|没有?)(?:什么|啥|任何|其[他它]|别的)?(?:意见[和或与及]?)?(?:建议)?了?")
+_NO_OPINION = re.compile(
+    "(?:暂时?|目前|尚)?(?:无|没有?(?:发现)?|未发现)(?:什么|啥|任何|明显|其[他它]|别的)?"
+    "(?:(?:问题|不足|意见|建议)[和或与及]?){0,3}了?"
+)
 _DOUBTS = {
     "accusation": re.compile(
         "[受行索]贿|贿[赂选]|贪[污了腐]|腐败|挪用|侵[占吞]|私[吞分]|克扣|截留|冒领|套取|回扣|好处费|[收送]了?[^，。；]{0,8}(?:红包|[烟酒]|礼)|"
@@ -28,7 +31,7 @@ _DOUBTS = {
 
 
 def says_nothing(text: str) -> bool:
-    """Return whether the text only says that there is no opinion, however it is punctuated."""
+    """Return whether the text only says that there is no opinion or problem, however it is punctuated."""
     return bool(_NO_OPINION.fullmatch("".join(filter(str.isalnum, text))))
 
 

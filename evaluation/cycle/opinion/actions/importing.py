@@ -58,7 +58,7 @@ class OpinionRow:
 
 @action(IMPORT)
 def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -> Logged[list[Opinion]]:
-    """Take over a list of opinions as a whole. A row that is already there (same deputy, date and words) is left alone.
+    """Take over a list of opinions as a whole. A row that is already there is left alone; see `identity_of`.
 
     Raises RowErrors with the row, column and reason of every error; then nothing is saved.
     """
@@ -72,8 +72,11 @@ def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -
     for row, opinion in zip(rows, found, strict=True):
         if opinion and row.is_no_problem and not row.is_problem:
             opinion.is_praise = row.is_praise
-    known = {_identity(opinion) for opinion in stored.only("assessment", "heard_on", "text", "original")}
-    made = [opinion for opinion in found if opinion is not None and _identity(opinion) not in known]
+    known = {
+        identity_of(opinion)
+        for opinion in stored.only("assessment", "heard_on", "text", "original", "channel", "place")
+    }
+    made = [opinion for opinion in found if opinion is not None and identity_of(opinion) not in known]
     Opinion.objects.bulk_create(made)
     return Logged(made, {"rows": len(rows), "made": len(made)})
 
@@ -162,5 +165,6 @@ def _wrong_day(day: date | None) -> str:
     return event_day_error(day)
 
 
-def _identity(opinion: Opinion) -> tuple[int, date, str]:
-    return opinion.assessment_id, opinion.heard_on, opinion.own_words
+def identity_of(opinion: Opinion) -> tuple[int, date, str, str, str]:
+    """Return what a repeat has in common with an opinion: its deputy, day, words, channel and place."""
+    return opinion.assessment_id, opinion.heard_on, opinion.own_words, opinion.channel, opinion.place

@@ -7,7 +7,7 @@ from functools import partial
 from itertools import zip_longest
 
 from evaluation.base.table_reader.cells import NOTHING, is_formula, squeezed, text_of
-from evaluation.base.table_reader.days import in_year, read_date, year_in
+from evaluation.base.table_reader.days import in_year, may_lack_nought, read_date, year_in
 from evaluation.base.table_reader.headers import FIELDS, SEARCHED_LINES, plain_word, word_of
 from evaluation.base.table_reader.layouts import POSTS, Column, Layout, read_number, read_yes
 from evaluation.base.table_reader.namesakes import WHEREABOUTS
@@ -27,8 +27,9 @@ _SUMS = r"[次天]数|率$|^(?:应[到出参].*|请假|缺[席勤]|迟到|早退
 _NUMERAL = r"[\d一二三四五六七八九十]{1,3}"
 _DAY = re.compile(
     rf"(?<![\d.])(?:(?P<year>20\d\d)[年./-])?(?P<month>{_NUMERAL})(?:月|(?<=\d)[./-](?=\d))(?P<day>{_NUMERAL})"
-    rf"(?!\d|\d*[次月期届])[日号]?(?:[-—–~至到]+(?:(?P<last_month>{_NUMERAL})[月./])?(?P<last>{_NUMERAL})[日号]?)?"
+    rf"(?![\d?]|\d*[次月期届])[日号]?(?:[-—–~至到]+(?:(?P<last_month>{_NUMERAL})[月./])?(?P<last>{_NUMERAL})[日号]?)?"
 )
+_UNCLEAR_DAY = re.compile(r"\d+\.\d\?")  # as `_heading_text` writes it
 _UNINVITED = re.compile(r"[未不](?:邀请|受邀|通知|安排|涉及|适用|需参加)")
 
 
@@ -97,6 +98,11 @@ def _entry(text: str) -> Entry | None:
     return None if text in NOTHING or (yes := read_yes(text)) is None else Entry(PRESENT if yes else ABSENT)
 
 
+def _heading_text(cell: object) -> str:
+    """Return a cell of the header as text. The number 1.2 may have been 1.20, so a question mark makes it no day."""
+    return text_of(cell) + "?" * may_lack_nought(cell)
+
+
 def _with_one_header_line(cells: Cells) -> Cells:
     """An event's name and its day often stand in two lines. Days lose their brackets, so that headings differ."""
     header = next((at for at, line in enumerate(cells[:SEARCHED_LINES]) if any(map(_is_name_word, line))), None)
@@ -117,7 +123,7 @@ def _with_one_header_line(cells: Cells) -> Cells:
         last += 1
     joined: list[object] = []
     for at, column in enumerate(zip_longest(*cells[first : last + 1])):
-        texts = list(dict.fromkeys(filter(None, map(text_of, column))))
+        texts = list(dict.fromkeys(filter(None, map(_heading_text, column))))
         own = [text for text in texts if not re.fullmatch(r".*(?:情况|名称|内容)|会议|活动", text)] or texts
         heading = text_of(cells[header][at]) if at == name_at else " ".join(own)
         joined.append(re.sub(r"[()（）]", " ", heading).strip() if _DAY.search(heading) else heading)
@@ -128,7 +134,8 @@ def _event(reader: ListReader, place: int, year: int) -> Event:
     heading, row = " ".join(reader.header.texts[place].split()), reader.header.row + (place + 1) * FURTHER_CELL
     typed = reader.answers.get(f"cell:{row}:day", "")
     reader.findings.lines[row] = Line(row, {"day": typed})
-    title, first, last = " ".join(_DAY.sub(" ", heading).split()).strip("-—:：、") or heading, None, None
+    undated_heading = _UNCLEAR_DAY.sub(" ", _DAY.sub(" ", heading))
+    title, first, last = " ".join(undated_heading.split()).strip("-—:：、") or heading, None, None
     if written := _DAY.search(squeezed(typed) or heading):
         undated = _DAY.sub(" ", f"{reader.header.title} {reader.header.titles[0]}")  # 制表日期 may be of the next year
         its_year = written["year"] or year_in(re.sub(r"20\d\d年\d+月(?![-—至到])", " ", undated)) or year

@@ -8,10 +8,12 @@ from django.template.loader import render_to_string
 from django.utils import timezone
 
 from evaluation.base.roster.forms.table_answers import answers_given
+from evaluation.base.roster.importing.differences import repeats_among
 from evaluation.base.roster.models import Deputy
 from evaluation.base.roster.presenters.table_import import ImportPage
 from evaluation.base.roster.wording import reason_of
 from evaluation.cycle.opinion.importers import OpinionsImporter
+from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import schedule_of
 from evaluation.cycle.plan.states import Stage
@@ -147,3 +149,24 @@ def test_the_preview_does_not_show_an_empty_cell_as_no_problem(read):
     lines = (f"本人|走访|{timezone.localdate()}|报销慢{cell}|{cell}" for cell in ("是", "否", ""))
     reading = read(";".join([f"{HEAD}|是否问题", *lines]))
     assert [record.values["is_problem"] for record in reading.records] == [True, False, None]
+
+
+def test_a_cell_that_denies_a_problem_is_no_opinion(read):
+    cells = ("无问题", "未发现", "暂未发现明显问题和不足", "没有发现问题。", "未发现路灯有人修")
+    lines = (f"本人|走访|2026-11-17|办事公道|{cell}" for cell in cells)
+    reading = read(";".join(["代表|方式|日期|肯定意见|存在问题", *lines]))
+    assert [record.values["text"] for record in reading.records] == [*["办事公道"] * 5, "未发现路灯有人修"]
+
+
+@pytest.mark.parametrize(
+    ("details", "is_repeat"),
+    [("走访|东山村", True), ("走访|", True), ("走访|西河村", False), ("座谈会|东山村", False), ("座谈会|", False)],
+)
+def test_the_same_words_from_another_place_or_channel_are_no_repeat(read, people, details, is_repeat):
+    importer = OpinionsImporter(people.insider, Plan.objects.get().code)
+    table = "代表|日期|意见|方式|地点;本人|2026-11-17|水压低|"
+    importer.save(read(f"{table}走访|东山村"))
+    again = read(table + details)
+    assert repeats_among(*importer.rows_to_compare(again, []), overwrites=False).count == is_repeat
+    importer.save(again)
+    assert Opinion.objects.count() == 2 - is_repeat

@@ -209,3 +209,10 @@ def test_a_summary_with_figures_is_a_return_only_where_no_other_is():
 def test_a_document_is_an_error_where_its_office_has_no_return():
     batch = batch_of(Dropped("白石镇统计表.pdf", b"%PDF-1.4"), filled_workbook(FULL))
     assert (batch.enclosures, len(errors(batch))) == ({}, 1)
+
+
+def test_a_bare_number_is_never_saved_as_a_deputy():
+    headings = ["单位", "述职代表（人）", "参评选民（人次）", "满意票", "基本满意票", "不满意票"]
+    batch = batch_of(xlsx([["2026年代表述职评议情况汇总表"], headings, [QINGHE, 3, 92, 80, 11, 1]]))
+    assert good(batch) == {}
+    assert any("“3”" in text for text in errors(batch))

@@ -3,6 +3,7 @@
 Slips and key cards are never among them. They belong to the vote, which hands them out once and stores none.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from math import ceil
 
@@ -84,12 +85,17 @@ def pack_of(meeting: Meeting) -> list[PackPaper]:
     return papers_of(meeting, BY_WAY[meeting.voting_by or VotingBy.PAPER])
 
 
-def pack_with_drafts(meeting: Meeting, *, pdf: bool = False) -> tuple[bytes | None, list[Draft]]:
-    """Return the pack as one Word file or PDF, and each paper in it. There is no file if all are printed apart."""
-    joined = [paper for paper in pack_of(meeting) if not paper.apart]
-    drafts = [make_draft(meeting.plan.congress, paper.entry) for paper in joined]
+def pack_with_drafts(meetings: Sequence[Meeting], *, title: str, pdf: bool = False) -> tuple[bytes | None, list[Draft]]:
+    """Return the packs of these meetings of one plan as one Word file or PDF, and each paper in it.
+
+    There is no file if all papers are printed apart.
+    """
+    joined = [paper for meeting in meetings for paper in pack_of(meeting) if not paper.apart]
+    if not joined:
+        return None, []
+    congress = meetings[0].plan.congress
+    drafts = [make_draft(congress, paper.entry) for paper in joined]
     papers = [(draft.data, paper.copies) for draft, paper in zip(drafts, joined, strict=True)]
-    title, issuer = f"{meeting.title}会议材料", signature_of(meeting.plan.congress)
-    if pdf and papers:
+    if pdf:
         return join_as_pdf(papers, title=title), drafts
-    return join_papers(papers, title=title, issuer=issuer) if papers else None, drafts
+    return join_papers(papers, title=title, issuer=signature_of(congress)), drafts

@@ -1,6 +1,6 @@
 """The one page that makes a meeting, and the meeting's own page."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import partial
 
 from django.contrib import messages
@@ -194,14 +194,20 @@ def single_meeting(request: MemberRequest, code: str) -> HttpResponse:
 def meeting_pack(request: MemberRequest, code: str) -> HttpResponse:
     """Made anew from the present facts, and kept; `?as=pdf` through LibreOffice."""
     meeting = _meeting(request, code)
-    pdf, is_due = request.GET.get("as") == "pdf", MeetingPage(meeting, request.membership).may_call_off
-    data, drafts = pack_with_drafts(meeting, pdf=pdf) if is_due else (None, [])
+    is_due = MeetingPage(meeting, request.membership).may_call_off
+    return (is_due and send_pack(request, [meeting], meeting.title)) or redirect("single_meeting", code)
+
+
+def send_pack(request: MemberRequest, held: Sequence[Meeting], name: str) -> HttpResponse | None:
+    """Return the packs of these meetings of one plan as a download, and keep their papers. None if there is no file."""
+    pdf, title = request.GET.get("as") == "pdf", f"{name}会议材料"
+    data, drafts = pack_with_drafts(held, title=title, pdf=pdf)
     if data is None:
-        return redirect("single_meeting", code)
-    name = f"{meeting.title}会议材料".replace("/", "_")
-    response = download(data, f"{name}.pdf", "application/pdf") if pdf else send_word(data, f"{name}.docx")
+        return None
+    stem = title.replace("/", "_")
+    response = download(data, f"{stem}.pdf", "application/pdf") if pdf else send_word(data, f"{stem}.docx")
     if request.method == "GET":
-        keep_printed(meeting.plan, drafts, request.membership)
+        keep_printed(held[0].plan, drafts, request.membership)
     return response
 
 

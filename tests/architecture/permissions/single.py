@@ -25,6 +25,9 @@ result_picture     GET    200     404    404    404    404   404     404    404 
 join_year          GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 join_year          POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 rate_by_constituency POST set     403    403    403    403   404     404    403    403   | 404    404   403    | in
+meetings_sheet     GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+meetings_sheet     POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
+meetings_pack      GET    set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 prepare_phones     POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 call_off_meeting   POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 """
@@ -43,8 +46,9 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     coming, held = (hold_meeting(congress=people.town, outline=outline, by=people.insider) for _twice in range(2))
     sheet = signed_sheet(list(held.plan.assessments.all()), announced_at_meeting=True, notified_on=timezone.localdate())
     record_tally(meeting=held, sheet=sheet, by=people.insider)
+    year = {"code": make_plan(people.town).code}
     before = "single_meeting", "revise_meeting", "meeting_pack", "join_year", "prepare_phones", "call_off_meeting"
     return {name: {"code": coming.code} for name in before} | {
         "result_picture": {"code": held.code},
-        "rate_by_constituency": {"code": make_plan(people.town).code},
+        **dict.fromkeys(("rate_by_constituency", "meetings_sheet", "meetings_pack"), year),
     }

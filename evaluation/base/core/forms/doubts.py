@@ -30,3 +30,9 @@ def question(form: forms.BaseForm, doubts: Iterable[str]) -> None:
     form.order_fields([FIELD])
     if not choices.keys() <= set(widget.value_from_datadict(form.data, form.files, form.add_prefix(FIELD)) or ()):
         form.add_error(FIELD, _("Correct the entry, or tick what is right as it stands and save again."))
+
+
+def questioned_in(form: forms.BaseForm) -> list[str]:
+    """Return the warnings that `question` added to a cleaned form."""
+    field = form.fields.get(FIELD)
+    return [str(doubt) for _tick, doubt in getattr(field, "choices", ())]

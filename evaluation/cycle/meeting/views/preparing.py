@@ -76,6 +76,8 @@ def meetings(request: MemberRequest) -> HttpResponse:
     facts: dict[str, object] = {"may_create": CREATE.role_may(member), "may_record": records_held_meetings(member)}
     facts["plan"] = plan
     facts["in_plan"] = f"?plan={plan.code}" if plan and plan.state == PlanState.RUNNING else ""
+    is_of_a_year = plan is not None and plan.is_year and plan.is_about_deputies
+    facts["has_sheet"] = is_of_a_year and facts["in_plan"] and member.role == Role.ORGANISER
     facts["may_word"] = WORD_HOST.may(member, member.congress)
     if facts["may_create"]:  # the to-dos of a round lead here, also once its meeting has been created
         own = listed.filter(leader(member), state__in=NOT_OVER, plan__state=PlanState.RUNNING)

@@ -140,7 +140,7 @@ class DayCell(forms.Field):
 
     def _without_year(self, typed: str) -> date | None:
         today = timezone.localdate()
-        return max((day for day in _days_around(typed, today) if day <= today), default=None)
+        return max((day for day in days_around(typed, today) if day <= today), default=None)
 
 
 class DeadlineCell(DayCell):
@@ -165,9 +165,10 @@ class DeadlineCell(DayCell):
 
     def _without_year(self, typed: str) -> date | None:
         first = self.counted_from or timezone.localdate()
-        return min((day for day in _days_around(typed, first) if day >= first), default=None)
+        return min((day for day in days_around(typed, first) if day >= first), default=None)
 
 
-def _days_around(month_and_day: str, middle: date) -> list[date]:
+def days_around(month_and_day: str, middle: date) -> list[date]:
+    """Return the days of this date in the year of `middle`, the year before and the year after."""
     days = (read_date(in_year(month_and_day, middle.year + step) or "") for step in (-1, 0, 1))
     return [day for day in days if day]

@@ -83,15 +83,26 @@ def _listed_again(again: Plan, firsts: Sequence[Assessment]) -> list[Assessment]
 
 
 def _invite(meeting: Meeting, last: Assessment, by: Membership) -> None:
-    """Today's members; without a roster those of the last time, by name or else by number."""
+    """Today's members; without a roster those of the last time, by name or else by number.
+
+    A second report takes the roster only if the first did: an office may list few of its voters there.
+    """
     before = meeting_of(last)
     fill_attendees(meeting=meeting, by=by)
+    if meeting.plan.is_second_report and not (before and _took_the_roster(before)):
+        meeting.attendees.filter(votes=True, assessment=None).delete()
+        meeting.attendees.update(votes=False)  # where deputies evaluate, the roster gave one who reports a vote
     meeting.voting_by = before.voting_by if before else ""
     if not meeting.attendees.filter(votes=True).exists():
         voters = list(before.attendees.filter(votes=True)) if before else []
-        people = [Invitee(person.name, person.title, votes=True) for person in voters]
+        listed = set(meeting.attendees.values_list("name", flat=True)) if meeting.plan.is_second_report else set()
+        people = [Invitee(person.name, person.title, votes=True) for person in voters if person.name not in listed]
         if people:
             invite_attendees(meeting=meeting, people=people, by=by)
         else:
             meeting.voting_by, meeting.voters_expected = VotingBy.PAPER, last.result.due
     meeting.save(update_fields=["voting_by", "voters_expected"])
+
+
+def _took_the_roster(meeting: Meeting) -> bool:
+    return meeting.attendees.filter(votes=True).exclude(member=None, voter=None, deputy=None).exists()

@@ -47,7 +47,7 @@ class MeetingRow(SheetRow):
     sheet: MeetingsSheet
     whose = KnownCell(label=_("Group or hall"))
     reporting = TextCell(label=_("Who reports"), longest=LONGEST_LIST)
-    place = forms.CharField(label=_("Place"), max_length=120)
+    place = TextCell(label=_("Place"), longest=120)
     voters = TextCell(label=_("How many vote, or who"), longest=LONGEST_LIST, required=False)
     day = MeetingDayCell(label=_("Meeting date"))
     hour = HourCell(label=_("Start time"))
@@ -68,6 +68,9 @@ class MeetingRow(SheetRow):
     def is_entered(self, cell: forms.BoundField) -> bool:
         """A row with a place is saved, also if that place was only proposed."""
         return bool(cell.data) if cell.name == "place" else super().is_entered(cell)
+
+    def clean_place(self) -> str:
+        return " ".join(self.cleaned_data["place"].split())
 
     def clean(self) -> dict[str, Any]:
         typed = super().clean()
@@ -119,7 +122,7 @@ class MeetingsSheet(Sheet):
     def prepare(self) -> None:
         self.blank_rows = 1 if self.parts else 0
         usual = ComingMeeting(self.plan, []).answers()
-        self.initial |= {name: proposed(usual[name]) for name in ("hour", "voting_by")}
+        self.initial.update({name: proposed(usual[name]) for name in ("hour", "voting_by")})
         page = UnderPlanForm(plan=self.plan)
         details = forms.fields_for_model(Meeting, DETAIL_NAMES)
         self.columns |= {name: field for name, field in details.items() if not page.fields[name].widget.is_hidden}

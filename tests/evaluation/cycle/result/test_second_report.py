@@ -17,6 +17,7 @@ from evaluation.cycle.archive.comparing.outdated import outdated_among
 from evaluation.cycle.archive.models import Supplement
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.queries import attendance_of
 from evaluation.cycle.meeting.queries import visible_to as meetings_visible_to
 from evaluation.cycle.plan.actions.bare_names import TypedName
 from evaluation.cycle.plan.actions.ending import SetUpAnew
@@ -149,6 +150,7 @@ def test_it_is_set_up_on_one_page_and_belongs_to_the_first_year(people, signed_i
     second = meeting.plan.assessments.get()
     assert (second.repeats, second.mandate, second.reports_in) == (about, about.mandate, None)
     assert (meeting.plan.year, meeting.group, asked()) == (about.plan.year, people.first_group, [])
+    assert attendance_of(meeting).due == 32  # as at the first meeting, and not the roster's one voter
     assert clerk.get(reverse("meeting_pack", args=[meeting.code])).status_code == 200
     assert clerk.get(reverse("revise_meeting", args=[meeting.code])).status_code == 200
     assert clerk.post(address, typed).status_code == NoSecondReport.status

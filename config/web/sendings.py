@@ -21,7 +21,8 @@ from django.utils.translation import gettext as _
 
 from config.web.drafts import LIFE, give_receipt, sent_draft, unanswered_drafts
 from documents.forms.sent_once import SHEET_MARK
-from documents.forms.stale_pages import as_sent, form_saved
+from documents.forms.signals import form_saved
+from documents.forms.stale_pages import as_sent
 from evaluation.base.core.models import SavedForm
 from evaluation.base.roster.requests import DRAFT, safe_path
 

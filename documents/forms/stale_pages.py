@@ -15,7 +15,6 @@ from urllib.parse import unquote
 from django import forms
 from django.core import signing
 from django.db import OperationalError
-from django.dispatch import Signal
 from django.http import HttpResponse, QueryDict
 from django.utils.datastructures import MultiValueDict
 from django.utils.html import format_html
@@ -28,6 +27,7 @@ from documents.forms.locking import SaveLock
 from documents.forms.merging import Control, Shown, controls_of, merge, parts_of, shown_by
 from documents.forms.paging import carried_along, redirect_search, unpack_cells
 from documents.forms.seen import is_mark
+from documents.forms.signals import form_saved
 from documents.rollback import atomic_with_files
 
 if TYPE_CHECKING:
@@ -37,8 +37,6 @@ if TYPE_CHECKING:
 
 _SALT = "documents.stale_pages"  # pages that are open during an upgrade bear it
 TOKEN = "page_token"  # noqa: S105 - the name of a hidden field
-form_saved = Signal()
-"""Sent with `request` when the action of a form has run, before the lock and its transaction end."""
 
 
 class EditConflict(Refusal):

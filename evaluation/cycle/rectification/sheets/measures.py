@@ -464,7 +464,7 @@ class MeasuresSheet(ClosingSheet):
         super().finish(by)
         put_off = [
             row.item.raised.problem.rstrip("。")
-            for row in self.rows
+            for row in cast("list[_Row]", self.rows)
             if row.item and not row.item.is_general and "listed" in row.fields and not row["listed"].data
             if not (row.is_filled and (row.is_declined or "measure" in row.changed_data))
             if not (row.item.is_left_over and row.is_filled)

@@ -111,7 +111,10 @@
   // A box has the height that the screen gave it, so the paper gets its text instead.
   addEventListener("beforeprint", () => {
     for (const box of table.querySelectorAll(TYPED)) {
-      box.after(Object.assign(document.createElement("div"), { className: "paper-only cell-text", textContent: box.value }));
+      const text = document.createElement("div");
+      text.classList.add("cell-text", "paper-only");
+      text.textContent = box.value;
+      box.after(text);
     }
     for (const row of table.tBodies) row.classList.toggle("no-print", isBlank(row));
     table.dataset.printed = "";

@@ -111,7 +111,8 @@ def _links(page: str, codes: dict[str, str]) -> list[tuple[str, str]]:
 
 def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinished:
     waits = ExpressionWrapper(Q(pk__in=without_result().filter(plan=plan).values("pk")), BooleanField())
-    active = taking_part(plan).values_list("pk", waits, subject_name(), "code", _owes_revision())
+    owes_revision = Exists(DutyReport.objects.filter(REVISION_OWED, assessment=OuterRef("pk")))
+    active = taking_part(plan).values_list("pk", waits, subject_name(), "code", owes_revision)
     reporting = {pk: name for pk, _waits, name, _code, _owes in active}
     codes = {name: code for _pk, _waits, name, code, _owes in active}
     returned = {pk for pk, *_others, owes in active if owes}
@@ -166,14 +167,11 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
     return Unfinished(first, running, still_owed(plan) + continuing + _left_undecided(plan), pages)
 
 
-def _owes_revision() -> Exists:
-    return Exists(DutyReport.objects.filter(REVISION_OWED, assessment=OuterRef("pk")))
-
-
 def still_owed(plan: Plan) -> list[str]:
     """Return a line each for the returned reports, corrected results and own steps that outlast the sealing."""
     own = todos_in(period_of(plan)).filter(subject_type="plan.assessment", subject_id=OuterRef("pk"))
-    is_returned = _owes_revision() & Exists(own.filter(kind__in=OF_REPORTS))
+    owing = DutyReport.objects.filter(REVISION_OWED, assessment__plan=plan).values("assessment")
+    is_returned = Exists(own.filter(kind__in=OF_REPORTS, subject_id__in=owing))
     is_corrected = Exists(own.filter(kind=result.TELL_AGAIN.name))
     rows = taking_part(plan).order_by("order", "pk").values_list(subject_name(), is_returned, is_corrected)
     lists = (

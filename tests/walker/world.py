@@ -508,6 +508,19 @@ class World(Cycle):
     def waived_report(self) -> DutyReport:
         return waive_revision(report=self._make_returned_report(), reason="住院", by=self.by)
 
+    def _make_poor_result(self) -> Result:
+        about = factories.make_assessment(self._make_plan(after_poor=["second_report"]), self.mandate)
+        poor = factories.make_result(about, ("不称职", 28), grade="不称职", state="fed_back")
+        return update(poor, made_at=timezone.now() - timedelta(days=2), notified_at=timezone.now())
+
+    @cached_property
+    def poor_result(self) -> Result:
+        return self._make_poor_result()
+
+    @cached_property
+    def poor_result_without_second_report(self) -> Result:
+        return update(self._make_poor_result(), second_report_waiver="长期住院")
+
     def _make_corrected_result(self) -> Result:
         later = factories.make_plan(self.people.town, year=next(self.cast.years))
         told = factories.make_result(factories.make_assessment(later, self.mandate), ("优秀", 28), state="fed_back")

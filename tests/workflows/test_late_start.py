@@ -47,7 +47,10 @@ def test_stages_ticked_on_publishing_make_nobody_overdue(people, late, signed_in
         run_due()
 
     plan = Plan.objects.get()
-    assert set(Todo.objects.values_list("kind", "due_on")) == {("cycle.count_on_paper", None)}
+    assert set(Todo.objects.values_list("kind", "due_on")) == {
+        ("cycle.count_on_paper", None),
+        ("own_step.record", None),
+    }
     assert not Notice.objects.filter(user=people.deputy.user).exists()
     assert [stage["state"] for stage in Year(plan, people.insider).stages][:5] == ["done"] * 4 + ["now"]
     assert (DutyReport.objects.get().state, Result.objects.count()) == ("drafting", 0)

@@ -52,6 +52,7 @@ pytestmark = pytest.mark.slow
 
 def year_of(people, year=2026, mandates=None, **rules):
     plan = create_plan(congress=people.town, scheme="town", year=year, by=people.insider)
+    plan.own_steps.all().delete()
     for rule, value in ({"sign_off": False} | rules).items():
         plan.parameters[rule] = {"value": value, "source": "local", "basis": ""}
     plan.save()

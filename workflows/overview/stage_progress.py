@@ -71,7 +71,7 @@ def progress_of(plan: Plan, reader: Membership) -> dict[str, StageProgress]:
     year = Year(plan, reader, {step.stage for step in taken if step.has_todos})
     first_steps = {step.stage: step for step in reversed(taken)}
     seen = _of_everybody if reader.role in OVERSEEING else _of_the_reader
-    progress = {stage: seen(year, first_steps[stage]) for stage in year.listed}
+    progress = {stage: seen(year, first_steps[stage]) for stage in year.listed if stage in first_steps}
     return progress | _of_own_steps(year, progress)
 
 

@@ -1,7 +1,15 @@
 from django.urls import path
 
-from evaluation.cycle.plan.own_steps import views as own_steps
-from evaluation.cycle.plan.views import delivery, deputies, editing, grading_page, reading, scheme_text, stages
+from evaluation.cycle.plan.views import (
+    delivery,
+    deputies,
+    editing,
+    grading_page,
+    own_steps,
+    reading,
+    scheme_text,
+    stages,
+)
 
 urlpatterns = [
     path("plans/", reading.list_plans, name="list_plans"),

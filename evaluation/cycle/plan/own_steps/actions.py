@@ -12,9 +12,9 @@ from django.utils.translation import gettext as _
 from documents.speaking import in_chinese
 from evaluation.base.core import todos
 from evaluation.base.core.transitions import Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.core.undoing.taking_back import delete_notices
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Amendment, OwnStep, Plan
 from evaluation.cycle.plan.own_steps.declaring import order_of
 from evaluation.cycle.plan.own_steps.errors import UnfitStep
@@ -85,7 +85,7 @@ def delete_own_step(*, step: OwnStep, by: Membership) -> Logged[None]:
 @action(END)
 def end_own_step(*, step: OwnStep, reason: str, by: Membership) -> Logged[OwnStep]:
     """Stop asking for what is still open. What is recorded stays. Raises ReasonMissing."""
-    step.ended_on, step.ended_because = timezone.localdate(), reason_given(reason)
+    step.ended_on, step.ended_because = timezone.localdate(), given_reason(reason)
     step.save(update_fields=["ended_on", "ended_because"])
     return Logged(step)
 

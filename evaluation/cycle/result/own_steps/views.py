@@ -10,9 +10,9 @@ from evaluation.base.core.views import answer
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.own_steps.declaring import counted_deadline
 from evaluation.cycle.plan.own_steps.transitions import CHANGE
-from evaluation.cycle.plan.own_steps.views import step_for
 from evaluation.cycle.plan.own_steps.wording import counted_words
 from evaluation.cycle.plan.states import IN_FORCE
+from evaluation.cycle.plan.views.own_steps import step_for
 from evaluation.cycle.result.own_steps.queries import files_of, records_visible_to
 from evaluation.cycle.result.own_steps.sheet import StepSheet
 from evaluation.cycle.result.own_steps.transitions import RECORD_STEP

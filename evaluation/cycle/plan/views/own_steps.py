@@ -11,9 +11,9 @@ from django.views.decorators.http import require_http_methods
 from documents.forms.answering import posted
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.requests import MemberRequest
+from evaluation.cycle.plan.forms.own_step import OwnStepForm
 from evaluation.cycle.plan.models import OwnStep, Plan
 from evaluation.cycle.plan.own_steps import actions, transitions
-from evaluation.cycle.plan.own_steps.forms import OwnStepForm
 from evaluation.cycle.plan.views.common import page_for, plans_for
 
 

@@ -3,6 +3,7 @@ from django.db.backends.signals import connection_created
 from django.utils.module_loading import autodiscover_modules
 
 from config.options.databases import tune_planner
+from documents.forms.signals import form_saved
 from evaluation.base.core.signals import event_logged
 from voting.signals import count_certified, poll_opening, poll_voided
 
@@ -14,7 +15,9 @@ class ConfigConfig(AppConfig):
         connection_created.connect(tune_planner)
         autodiscover_modules("navigation")  # each app's menu entries, search and guides
         from config.options import checks  # noqa: F401, PLC0415 - registers itself, once the models are there
+        from config.web.sendings import record_sending  # noqa: PLC0415 - needs the models
 
+        form_saved.connect(record_sending)
         self._keep_copies()
 
     def _keep_copies(self) -> None:

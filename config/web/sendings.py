@@ -14,14 +14,12 @@ from http import HTTPStatus
 
 from django.contrib import messages
 from django.db import OperationalError
-from django.dispatch import receiver
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from config.web.drafts import LIFE, give_receipt, sent_draft, unanswered_drafts
 from documents.forms.sent_once import SHEET_MARK
-from documents.forms.signals import form_saved
 from documents.forms.stale_pages import as_sent
 from evaluation.base.core.models import SavedForm
 from evaluation.base.roster.requests import DRAFT, safe_path
@@ -62,9 +60,11 @@ class Sendings:
         return HttpResponseRedirect(safe_path(request, page))
 
 
-@receiver(form_saved)
 def record_sending(request: HttpRequest, **_signal: object) -> None:
-    """Record the sending as saved, if possible in the transaction of its action. Forget those older than any draft."""
+    """Record the sending as saved, if possible in the transaction of its action. Forget those older than any draft.
+
+    This receives `form_saved`.
+    """
     sending = _sending_of(request)
     if sending and sending.key and not sending.is_recorded:
         SavedForm.objects.filter(at__lt=timezone.now() - LIFE).delete()

@@ -156,6 +156,13 @@ def return_address(town: Town) -> str:
     return f"{reverse('own_return')}?names={'yes' if town.gives_names else 'no'}"
 
 
+def with_corrections(browser, town: Town):
+    """Open the return's page, and choose to send a corrected result if it asks."""
+    answer = browser.get(return_address(town))
+    page = answer.context["page"]
+    return browser.get(page.correction_links["send"]) if page.awaits_choice else answer
+
+
 def on_its_laptop(code: str, mail: Path):
     town, year = TOWNS[code], timezone.localdate().year
     clerk, browser = office(code, f"{town.name}人大", "town")
@@ -175,7 +182,7 @@ def on_its_laptop(code: str, mail: Path):
     )
 
     def send(which):
-        link = re.search(r'href="([^"]*format=xlsx[^"]*)"', browser.get(return_address(town)).text)[1]
+        link = re.search(r'href="([^"]*format=xlsx[^"]*)"', with_corrections(browser, town).text)[1]
         (mail / f"{which}-{code}.xlsx").write_bytes(browser.get(html.unescape(link)).content)
 
     play_year(clerk, browser, town, send)

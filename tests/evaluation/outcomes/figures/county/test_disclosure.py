@@ -22,6 +22,7 @@ from tests.evaluation.cycle.single.typed import words_in
 from tests.evaluation.outcomes.figures.county.office import (
     VOTES,
     a_return,
+    did_not_pass_on,
     download_offered,
     hears,
     papers,
@@ -307,6 +308,7 @@ def test_the_county_keeps_named_results_through_a_correction(people, year):
     for first in (rows[0], replace(rows[0], votes=votes(19))):
         sends(people, people.town, year, named=(first, *rows[1:]))
         assert ["青禾镇", 3, first.votes[0][1] + 43] in [row[:3] for row in summary_rows(county)]
+        did_not_pass_on(county)  # else the next summary would withhold the correction
 
 
 @pytest.mark.slow

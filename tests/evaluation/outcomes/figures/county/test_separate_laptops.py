@@ -89,8 +89,9 @@ def test_the_same_towns_on_one_site_give_the_same_sum(by_files, tmp_path):
         clerk, browser = story.office(code, f"{town.name}人大", "town", parent="yunlan")
         browser.post(reverse("take_over_plan", args=[plan.code]))
 
-        def release(_which, browser=browser, address=story.return_address(town)):  # noqa: B008
-            assert browser.post(address, {"seen": browser.get(address).context["seen"]}).status_code == 302
+        def release(_which, browser=browser, town=town):
+            shown = story.with_corrections(browser, town).context
+            assert browser.post(shown["page"].address, {"seen": shown["seen"]}).status_code == 302
 
         story.play_year(clerk, browser, town, release)
     story.list_towns(county)

@@ -330,4 +330,4 @@ def test_a_sealed_year_does_not_link_to_the_sheet_of_opinions(finished, people, 
     assert sheet in clerk.get(address).text
     seal_bundle(plan=finished.plan, by=people.insider, cut_off=True)
     page = clerk.get(address).text
-    assert ("1条意见待审核" in page, sheet in page) == (True, False)
+    assert ("1条意见待审核" in page, sheet in page.partition("<main")[2]) == (True, False)

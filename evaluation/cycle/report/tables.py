@@ -18,6 +18,7 @@ class ReportsTable(Table):
     looks = "cards brief"
     reads = (
         "state",
+        "waiver_reason",
         "due_on",
         "saved_at",
         "accepted__words_low",

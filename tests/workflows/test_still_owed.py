@@ -92,6 +92,7 @@ def test_a_tally_ends_the_report_that_never_came_but_not_the_returned_one(return
     never_entered = plan.assessments.exclude(pk=about.pk).get()
     pages = [clerk.get(reverse("report", args=[each.code])).text for each in (about, never_entered)]
     assert ["已逾期" in page for page in pages] == [True, False]
+    assert clerk.get(reverse("list_reports")).text.count("已逾期") == 1
 
 
 def test_the_office_is_led_on_past_a_report_that_the_meeting_did_not_wait_for(returned, about, people):

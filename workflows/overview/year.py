@@ -33,12 +33,12 @@ from evaluation.cycle.rectification.queries import ESCALATED
 from evaluation.cycle.rectification.states import DONE, ItemState
 from evaluation.cycle.rectification.todos import FOR_MEASURES, outlasting_the_stage
 from evaluation.cycle.report import todos as report_todos
+from evaluation.cycle.report.models import writing_todos
 from evaluation.cycle.result.raised_counts import number_counted
 from evaluation.cycle.result.work_deadline import rectification_ends
 from workflows.definitions import flow_of, unrecorded
 from workflows.graph import nodes_before
 from workflows.kinds import PRIVATE, kinds
-from workflows.overview.chat_texts import REPORTS
 from workflows.position import WAITING
 from workflows.processes import tasks_of
 
@@ -348,7 +348,7 @@ def _lines(seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment]:
     return assessments.annotate(
         is_late=late,
         report_is_open=Exists(todos.filter(kind__in=[kind.name for kind in report_todos.KINDS])),
-        report_due_on=Subquery(todos.filter(kind__in=REPORTS).values("due_on")[:1]),
+        report_due_on=Subquery(writing_todos(OuterRef("pk")).values("due_on")[:1]),
         is_escalated=escalated,
         meeting_state=Subquery(places.values("meeting__state")[:1]),
         opinions_kept=number_counted(),

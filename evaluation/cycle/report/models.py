@@ -2,14 +2,21 @@
 
 from django.db import models
 from django.utils import timezone
+from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.base.core.models import Recording
+from evaluation.base.core.models import Recording, Todo
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import Participation, Stage
-from evaluation.cycle.report.states import ReportState
+from evaluation.cycle.report.states import DRAFT_TODO, REVISE_TODO, ReportState
 from voting.models.packed import StoredText
+
+
+def writing_todos(assessment: int | models.OuterRef) -> models.QuerySet[Todo]:
+    """Return the to-dos that ask for this assessment's report. Its deadline applies only while there is one."""
+    own = Todo.objects.filter(subject_type="plan.assessment", subject_id=assessment)
+    return own.filter(kind__in=(DRAFT_TODO, REVISE_TODO)).order_by()
 
 
 class DutyReport(models.Model):
@@ -49,6 +56,11 @@ class DutyReport(models.Model):
         if self.waiver_reason:
             return str(_("Revision waived"))
         return self.get_state_display()
+
+    @cached_property
+    def is_awaited(self) -> bool:
+        """Return whether its deadline still applies. A list saves the query with an annotation of this name."""
+        return writing_todos(self.assessment_id).exists()
 
     @property
     def text(self) -> str:

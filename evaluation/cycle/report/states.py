@@ -3,6 +3,8 @@
 from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _
 
+DRAFT_TODO, REVISE_TODO = "report.draft", "report.revise"  # the kinds of the to-dos of whoever writes a report
+
 
 class ReportState(TextChoices):
     DRAFTING = "drafting", _("Being written")

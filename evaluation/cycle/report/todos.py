@@ -11,17 +11,17 @@ from evaluation.cycle.plan.states import Participation, PlanState, Stage
 from evaluation.cycle.plan.steps import asks_for
 from evaluation.cycle.plan.todos import about_deputies, ask_deputy, ask_reviewer, last_day
 from evaluation.cycle.report.queries import owing_revision
-from evaluation.cycle.report.states import ReportState
+from evaluation.cycle.report.states import DRAFT_TODO, REVISE_TODO, ReportState
 
 DRAFT = Kind(
-    "report.draft",
+    DRAFT_TODO,
     _("Write and submit your duty report"),
     "write_report",
     ("report.submit_report",),
     to_record=_("Record the duty report"),
 )
 REVISE = Kind(
-    "report.revise",
+    REVISE_TODO,
     _("Revise your duty report using the comments and resubmit it"),
     "write_report",
     ("report.submit_report",),

@@ -12,7 +12,6 @@ from django.utils.translation import ngettext
 
 from documents.wordcount import Count, count
 from documents.wordcount.speech import estimate
-from evaluation.base.core.models import Todo
 from evaluation.base.core.rounding import half_up
 from evaluation.base.core.transitions import allowed, may_record
 from evaluation.base.core.wording import join_words, labelled
@@ -34,7 +33,6 @@ from evaluation.cycle.report.queries import visible_to
 from evaluation.cycle.report.questions import QUESTION, without_questions
 from evaluation.cycle.report.start import without_answered
 from evaluation.cycle.report.states import ReportState
-from evaluation.cycle.report.todos import DRAFT, REVISE
 from evaluation.cycle.report.transitions import (
     ACCEPT,
     ADD_ORIGINAL,
@@ -93,13 +91,10 @@ class ReportPage:
     def may_take_back(self) -> bool:
         return bool(self.handed_in and self.handed_in.recording) and allowed(self.reader, TAKE_BACK, self.report)
 
-    @cached_property
+    @property
     def is_awaited(self) -> bool:
-        """Whether its deadline still applies, which is so while it has a to-do."""
-        if self.report.state not in SUBMIT.within:
-            return False
-        own = Todo.objects.filter(subject_type="plan.assessment", subject_id=self.assessment.pk)
-        return own.filter(kind__in=(DRAFT.name, REVISE.name)).exists()
+        """Whether its deadline still applies."""
+        return self.report.state in SUBMIT.within and self.report.is_awaited
 
     @property
     def is_on_paper(self) -> bool:

@@ -1,5 +1,6 @@
 """Read-only report views."""
 
+from django.db.models import Exists, OuterRef
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
@@ -8,6 +9,7 @@ from evaluation.base.core.tables import render_list
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.cycle.report.compare import compare
+from evaluation.cycle.report.models import writing_todos
 from evaluation.cycle.report.presenters.report import ReportPage
 from evaluation.cycle.report.queries import visible_to
 from evaluation.cycle.report.tables import ReportsTable
@@ -24,6 +26,8 @@ def page_of(request: MemberRequest, code: str) -> ReportPage:
 def list_reports(request: MemberRequest) -> HttpResponse:
     """List reports, latest year first. Organisers and group leaders can export."""
     reports = visible_to(request.membership).select_related("accepted")
+    is_awaited = Exists(writing_todos(OuterRef("assessment")))
+    reports = reports.annotate(is_awaited=is_awaited)  # type: ignore[no-redef]  # it fills the cached property
     table = ReportsTable(reports.order_by("-assessment__plan__year", "assessment__order", "pk"))
     reviews = request.membership.role in {Role.ORGANISER, Role.GROUP_LEADER}
     open_plan = TAKE_FILES.open_to(request.membership).order_by("-year", "-pk").first()

@@ -9,6 +9,7 @@ from django.utils import timezone
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.actions.assessments import defer_assessment
 from evaluation.cycle.plan.actions.ending import cancel_plan
+from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
 from evaluation.cycle.report.compare import compare
 from evaluation.cycle.report.models import DutyReport
@@ -33,6 +34,7 @@ def url(name: str, report: DutyReport, *more: int) -> str:
 
 def test_nobody_is_asked_to_write_for_a_cancelled_round(report: DutyReport, people: People, signed_in: SignIn) -> None:
     DutyReport.objects.filter(pk=report.pk).update(due_on=timezone.localdate() - timedelta(days=40))
+    Plan.objects.update(published_at=timezone.now())  # as of every plan that has to-dos
     cancel_plan(plan=report.assessment.plan, reason="重新制定", by=people.insider)
     for page in (url("report", report), reverse("list_reports")):
         said = signed_in(people.deputy).get(page).content.decode()

@@ -327,7 +327,7 @@ def test_sealing_says_that_it_cuts_off_an_unread_remark_from_the_hall(finished):
 def test_a_sealed_year_does_not_link_to_the_sheet_of_opinions(finished, people, route):
     clerk, address = sign_in(people.insider), reverse(route, args=[finished.plan.code])
     sheet = reverse("opinion_sheet", args=[finished.plan.code])
-    assert sheet in clerk.get(address).text
+    assert sheet in clerk.get(address).text.partition("<main")[2]
     seal_bundle(plan=finished.plan, by=people.insider, cut_off=True)
     page = clerk.get(address).text
     assert ("1条意见待审核" in page, sheet in page.partition("<main")[2]) == (True, False)

@@ -8,6 +8,9 @@ from lxml import etree
 
 from config.ui.navigation import menu_of
 
+QUERIES_OF_MENU = 2  # the plans, and the stages of the current one
+QUERIES_OF_OWN_STEPS = 1  # only in a plan that has some
+
 
 class MenuLine(NamedTuple):
     state: str
@@ -28,6 +31,11 @@ def lines_in(root):
         )
         for link in links
     }
+
+
+def without_menu(answer):
+    """Return the page's HTML from the end of its menu on."""
+    return answer.text.partition("</nav>")[2]
 
 
 def lines_on(answer):

@@ -16,12 +16,12 @@ from evaluation.base.core.models import Job
 from evaluation.base.core.pages.site_map import guide_entries
 from evaluation.base.roster.models import Membership
 from tests.architecture.reading import Page, everything_in_the_database, faulty_controls
+from tests.menus import QUERIES_OF_MENU, QUERIES_OF_OWN_STEPS
 from tests.year import Year
 
 pytestmark = [pytest.mark.sweep, pytest.mark.first]
 LARGEST = 100 * 1024  # bytes of HTML
 QUERIES = 25  # a page with a query for each row has more in the rehearsed year
-OF_THE_MENU = 3  # the plans, the stages of the current one, and its own steps
 # Excel files that sum up a whole year; a worker makes those of a large one
 OF_A_YEAR = {"figures as Excel": 35, "own_return as Excel": 35, "export_archive_index": 40}
 # pages that gather a whole paper, and the two lists with everybody's points, which count anew if they are behind
@@ -172,7 +172,7 @@ def test_every_guide(language):
 def _faults(page: Page, text: str, queries: int, in_data: InData) -> Iterator[str]:
     if len(text.encode()) > LARGEST:
         yield f"{len(text.encode())} bytes"
-    if queries > DO_MORE.get(_name(page.path), QUERIES) + OF_THE_MENU:
+    if queries > DO_MORE.get(_name(page.path), QUERIES) + QUERIES_OF_MENU + QUERIES_OF_OWN_STEPS:
         yield f"{queries} queries"
     if found := INLINE.search(text):
         yield f"inline: {found.group(0)[-60:]}"

@@ -25,6 +25,7 @@ from evaluation.cycle.rectification.todos import follow_mandates
 from evaluation.cycle.result.models import Result
 from tests.evaluation.base.roster.taking import TANG, roster, take
 from tests.factories import make_assessment, make_plan, make_result
+from tests.menus import without_menu
 from tests.people import sign_in
 from tests.walker.position import assert_restart_changes_nothing
 from tests.workflows import play
@@ -87,7 +88,7 @@ def test_open_items_are_worked_on_after_the_year_and_closed_ones_stay_closed(tow
     assert play.waiting(town_plan) == ["rectification.close"]
     close_list(assessment=ours, by=people.insider)
     assert (play.waiting(town_plan), stage_of(town_plan, people)) == ([], "done")
-    assert "2026年度述职评议" not in sign_in(people.insider).get("/").text
+    assert "2026年度述职评议" not in without_menu(sign_in(people.insider).get("/"))
     reopen_item(item=late, reason="误点", by=people.insider)
     assert play.waiting(town_plan) == ["rectification.carry_out"]
 

@@ -36,7 +36,7 @@ from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from tests.evaluation.cycle.result.sheets import signed_sheet
-from tests.menus import addresses_in_menu, areas_on, lines_on
+from tests.menus import addresses_in_menu, areas_on, lines_on, without_menu
 from tests.workflows import play
 from workflows.management.upgrading import refresh_todos
 from workflows.overview.subordinates import progress_of_subordinates
@@ -167,7 +167,7 @@ def test_meetings_beside_a_year_are_not_its_plan(town_plan, people, signed_in):
     assert [year.plan for year in client.get("/").context["home"].years] == [town_plan]
     assert client.get(reverse("year")).url == reverse("year_of", args=[town_plan.code])
     for page in ("list_plans", "list_archives", "create_meeting", "record_held_meeting"):
-        assert TITLE not in client.get(reverse(page)).content.decode(), page
+        assert TITLE not in without_menu(client.get(reverse(page))), page
     assert town_plan.code in [below.code for below in progress_of_subordinates(people.superior)]
     assert play.waiting(town_plan) == asked
     codes = []

@@ -10,7 +10,9 @@ from evaluation.cycle.plan.stages import dated_after, known_stages
 
 def plan_of(scheme, process):
     """An unsaved plan: any query fails these tests."""
-    return Plan(code="abc", process=process, parameters=preset_named(scheme).parameters)
+    plan = Plan(code="abc", process=process, parameters=preset_named(scheme).parameters)
+    plan.has_own_steps = False
+    return plan
 
 
 @pytest.mark.parametrize(

@@ -20,12 +20,14 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.rectification.queries import overdue
 from tests.large import analyse, fill, make_city, pages_of
+from tests.menus import QUERIES_OF_MENU
 from tests.people import People
 from workflows.overview.reminding import remind_people
 from workflows.overview.subordinates import progress_of_subordinates
 
 pytestmark = pytest.mark.sweep
 MOST_QUERIES, MOST_ROWS, MOST_BYTES = 23, 4_000, 100_000
+MOST_WITH_MENU = MOST_QUERIES + QUERIES_OF_MENU
 PAGES = (
     "my_todos",
     "year",
@@ -77,14 +79,14 @@ def test_home_pages_stay_small(people: People, signed_in: Callable[[Membership],
                 answer = browser.get(address)
             if rows.total() > MOST_ROWS:
                 too_much.append(f"{name} as {who}: reads {rows}")
-            if answer.status_code == 200 and (len(asked) > MOST_QUERIES or len(answer.content) > MOST_BYTES):
+            if answer.status_code == 200 and (len(asked) > MOST_WITH_MENU or len(answer.content) > MOST_BYTES):
                 too_much.append(f"{name} as {who}: {len(asked)} queries, {len(answer.content)} bytes")
     browser = signed_in(people.insider)
     for name in ("deputies", "list_reports"):  # search is done by the server
         for sought in ("沈文", "swq", "没有这个人"):
             with CaptureQueriesContext(connection) as asked:
                 page = browser.get(reverse(name), {"q": sought})
-            if len(asked) > MOST_QUERIES or len(page.content) > MOST_BYTES:
+            if len(asked) > MOST_WITH_MENU or len(page.content) > MOST_BYTES:
                 too_much.append(f"{name}?q={sought}: {len(asked)} queries, {len(page.content)} bytes")
     post_init.disconnect(count)
     assert too_much == []
@@ -122,11 +124,11 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
     for path in pages:
         with CaptureQueriesContext(connection) as asked:
             browser.get(path)
-        assert len(asked) <= 20, path
+        assert len(asked) <= 20 + QUERIES_OF_MENU, path
     leader = signed_in(Membership.objects.get(congress__code="city", role="group_leader"))
     with CaptureQueriesContext(connection) as asked:
         assert leader.get(reverse("create_meeting")).status_code == 200
-    assert len(asked) <= MOST_QUERIES, "however many the group has"
+    assert len(asked) <= MOST_WITH_MENU, "however many the group has"
     office = signed_in(organiser)
     for name in PAGES:
         office.get(reverse("list_notices"))  # the first visit of a minute writes the session

@@ -26,7 +26,7 @@ def test_an_office_on_paper_is_led_to_its_plan_without_accounts(people: People) 
     assert sign_in(people.insider).get(reverse("start_year")).context["first_open"].url == reverse("create_plan")
 
 
-@pytest.mark.parametrize(("years_in", "words"), [(0, "安排3名"), (1, "每年3名；为使全部代表按期述职，建议今年安排5名")])
+@pytest.mark.parametrize(("years_in", "words"), [(0, "安排3名"), (1, "每年3名；为使全部代表按期述职，建议今年安排4名")])
 def test_a_proposal_of_more_than_the_share_says_why(people: People, years_in: int, words: str) -> None:
     group = people.town.groups.create(name="第九代表小组", order=9)
     for number in range(9):

@@ -39,6 +39,7 @@ from evaluation.cycle.archive.tables import DeputiesTable
 from evaluation.cycle.archive.transitions import MAKE_KIT, OUT, PREPARE, UPLOAD_FINAL
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.own_steps.declaring import has_own_steps
 from evaluation.cycle.plan.papers.registry import Entry
 from evaluation.cycle.plan.queries import plans_seen_by
 from evaluation.cycle.plan.schemes.of_record import own_scheme
@@ -49,7 +50,8 @@ def plan_of(by: Membership, code: str) -> Plan:
     """A plan of the own congress, for those who make papers, or 404."""
     if by.role not in MAKE_PAPERS:
         raise Http404
-    return get_object_or_404(plans_seen_by(by).filter(congress_id=by.congress_id), code=code)
+    plans = plans_seen_by(by).filter(congress_id=by.congress_id)
+    return get_object_or_404(plans.annotate(has_own_steps=has_own_steps()), code=code)
 
 
 def may_read_copy(by: Membership, copy: KeptCopy) -> bool:

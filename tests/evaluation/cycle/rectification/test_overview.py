@@ -37,6 +37,7 @@ from tests.evaluation.cycle.rectification.five import (
 )
 from tests.factories import make_assessment
 from tests.loading import rows_loaded
+from tests.menus import QUERIES_OF_MENU
 from tests.people import sign_in
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
@@ -123,7 +124,7 @@ def test_queries_do_not_grow_with_rows(mixed, assessment, people):
     others = [reverse("item", args=[item.code]) for item in assessment.items.all()]
     others += [reverse(name, args=[assessment.plan.code]) for name in ("year_charts", "export_results")]
     counted = dict(zip(pages, few, strict=True)) | {address: queries(address) for address in others}
-    assert {address: count for address, count in counted.items() if count > PAGE_QUERIES} == {}
+    assert {address: count for address, count in counted.items() if count > PAGE_QUERIES + QUERIES_OF_MENU} == {}
 
 
 def photo(name):

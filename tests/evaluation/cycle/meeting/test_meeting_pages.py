@@ -17,6 +17,7 @@ from evaluation.cycle.report.actions import accept_report, save_draft, submit_re
 from tests.evaluation.cycle.meeting.hall import PIN
 from tests.evaluation.cycle.meeting.views import Make, SignedIn, address
 from tests.factories import open_report
+from tests.menus import QUERIES_OF_MENU
 from tests.people import People
 
 pytestmark = pytest.mark.pages
@@ -307,6 +308,6 @@ def test_pages_stay_light_with_many_people(
     here = hall("county", voters=60).prepare().call().arrive()
     browser = signed_in(people.insider)
     for name in ("meeting", "run_sheet", "desk", "minutes", "attendees"):
-        with django_assert_max_num_queries(20):  # type: ignore[attr-defined]
+        with django_assert_max_num_queries(20 + QUERIES_OF_MENU):  # type: ignore[attr-defined]
             page = browser.get(address(name, here))
         assert len(page.content) < 100_000, name

@@ -26,7 +26,7 @@ class StepTable(OfRound):
     heading: Annotated[str, P("对象栏名", "heading for those whom the step concerns")]
     outcomes: Annotated[str, P("可选结论", "the outcomes to choose from; may be empty")] = ""
     is_private: Annotated[bool, P("不得外传", "the rows are about single deputies, and so are private")] = False
-    rows: Annotated[tuple[StepTableRow, ...], P("办理记录", "a row for each whom the step concerns")]
+    rows: Annotated[tuple[StepTableRow, ...], P("办理记录", "a row for each deputy or group that the step concerns")]
 
     @property
     def about(self) -> str:

@@ -40,7 +40,7 @@ def test_the_manual_states_the_limits_of_the_code(page):
     cells = [line.split("|")[2] for line in text.splitlines() if line.startswith("| ")]
     rows = [[int(figure) for figure in re.findall(r"\d+", cell.replace(",", ""))] for cell in cells]
     assert [row for row in rows if row] == [
-        [drafts._LIFE.days],
+        [drafts.LIFE.days],
         [sandbox.MAX_FILE / MB],
         [MOST_FILES, limits.MAX_REQUEST / MB],
         [finals.MAX_FILES, finals.MAX_TOTAL / MB],

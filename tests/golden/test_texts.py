@@ -72,6 +72,7 @@ def test_each_paper_is_worded_for_its_scheme() -> None:
         "comment_summary",
         "opinion_summary",
         "run_off_ballot",
+        "step_table",
     }
     for kind in set(PAPERS) - {"name_cards", "name_plates", *bare_forms}:
         county = sample(kind, "county")

@@ -26,7 +26,7 @@ from evaluation.cycle.single.plan_forms import UnderPlanForm
 _PROPOSED = ("place", "voters", *DETAIL_NAMES)  # from an earlier year's meeting of the same group
 
 
-class HourCell(forms.TimeField):
+class HourCell(TimeOfDayField):
     """A time of day as offices type it: 9:00, 9：00 or 9点."""
 
     widget = forms.TextInput

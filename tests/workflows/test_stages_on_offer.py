@@ -15,6 +15,7 @@ from evaluation.cycle.report import actions
 from evaluation.cycle.report.errors import NotNow
 from evaluation.cycle.report.models import DutyReport, ReportReview
 from tests.factories import make_assessment, make_plan, publish
+from tests.menus import lines_on
 from tests.people import sign_in
 from tests.tabs import Tab
 from tests.workflows import play
@@ -84,6 +85,7 @@ def test_the_next_year_is_proposed_once_only_offers_are_left(people, committed):
     assert "开始下一年度" not in clerk.get("/").text
     play.meeting_held(plan)
     play.move_result(about, "announced", "result.announce_results")
-    year = clerk.get(reverse("year_of", args=[plan.code])).text
-    assert (year.count("按需办理"), reverse("seal_bundle", args=[plan.code]) in year) == (2, True)
+    year = clerk.get(reverse("year_of", args=[plan.code]))
+    assert lines_on(year)["上报归档"].note == "按需办理"
+    assert reverse("seal_bundle", args=[plan.code]) in year.text
     assert (play.waiting(plan), "开始下一年度" in clerk.get("/").text) == ([], True)

@@ -19,6 +19,7 @@ from evaluation.cycle.plan.models import OwnStep, Plan
 from evaluation.cycle.plan.own_steps.declaring import order_of, own_steps_of
 from evaluation.cycle.plan.queries import OVERSEEING
 from evaluation.cycle.plan.states import Concerns
+from evaluation.cycle.plan.steps import is_demanded
 from evaluation.cycle.result.follow_up.queries import TOLD
 from evaluation.cycle.result.models import Result, StepRecord
 from evaluation.cycle.result.own_steps.todos import RECORD
@@ -35,7 +36,7 @@ class StageProgress:
     - `day` is the day on which it was done, or else the next day on which something of it is due.
     - `left` counts the deputies or other subjects for whom something is still to do.
     - `open_measures` counts the measures that are being carried out, once no problem waits for one.
-    - `note` says how it ended, where “done” would mislead.
+    - `note` says how it ended, where “done” would mislead, or that the plan does not ask for it.
     """
 
     state: str
@@ -54,7 +55,8 @@ class StageProgress:
         state = "late" if "late" in states else "next" if states == {"next"} else "now"
         first_day = min((stage.day for stage in unfinished if stage.day), default=None)
         left, open_measures = sum(stage.left for stage in unfinished), sum(stage.open_measures for stage in unfinished)
-        return cls(state, first_day, left, open_measures=open_measures)
+        notes = {stage.note for stage in unfinished}
+        return cls(state, first_day, left, notes.pop() if len(notes) == 1 else "", open_measures)
 
 
 def progress_of(plan: Plan, reader: Membership) -> dict[str, StageProgress]:
@@ -128,6 +130,8 @@ def _of_everybody(year: Year, step: Any) -> StageProgress:
         return StageProgress("late" if state == "late" else "now", None, open_measures=step.open_items)
     if state == "done":
         return StageProgress(state, year.done_on(step.stage), note=year.note_on(step.stage))
+    if state == "next" and not is_demanded(year.plan, step.stage):
+        return StageProgress(state, None, note=_("If needed"))
     return StageProgress(state, step.first_due or step.due_on, step.subjects_left)
 
 

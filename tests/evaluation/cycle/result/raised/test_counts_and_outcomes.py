@@ -26,6 +26,7 @@ from tests.evaluation.cycle.result.raised.town import TANG
 from tests.evaluation.cycle.result.sheets import days_ago
 from tests.factories import make_assessment, make_plan
 from tests.golden.reading_back import lines_of
+from tests.menus import QUERIES_OF_MENU
 from workflows.overview.year import Year
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
@@ -88,7 +89,7 @@ def test_the_office_reads_who_was_told_what_was_done_and_whether_it_is_mended(he
         ["桥太窄", "第2份意见书，未登记送达", "", "尚未明确处理意见"],
         ["常停水", told, "已修好", "未列入整改"],
     ]
-    assert len(queries) <= 25
+    assert len(queries) <= 25 + QUERIES_OF_MENU
     leaders = signed_in(people.colleague).get(address)
     assert (leaders.status_code, "欠薪" in leaders.text) == (200, False)
 

@@ -35,12 +35,13 @@ def missing_files() -> list[str]:
 
 def _repair_secret_key() -> None:
     """A running site still knows its key, so the next copy must not get a spoilt file."""
-    if os.environ.get("SECRET_KEY"):
-        return
-    if secret_key.is_spoilt(settings.DATA_DIR, true_key=settings.SECRET_KEY):
+    if not os.environ.get("SECRET_KEY") and secret_key.is_spoilt(settings.DATA_DIR, true_key=settings.SECRET_KEY):
         secret_key.put_back(settings.DATA_DIR, settings.SECRET_KEY)
-    with suppress(OSError):  # on a full disk the site must still start
-        notes.write(secret_key.CHECKSUM, secret_key.checksum_of(secret_key.read_secret_key(settings.DATA_DIR)))
+
+
+def note_secret_key() -> None:
+    """Note the checksum of the key that was just checked. A changed key is then put back from the copies."""
+    notes.write(secret_key.CHECKSUM, secret_key.checksum_of(secret_key.read_secret_key(settings.DATA_DIR)))
 
 
 def _repair_certificate(latest: Copy) -> None:

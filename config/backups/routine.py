@@ -25,7 +25,7 @@ from config.backups.damage import delete_what_was_set_aside
 from config.backups.erasures import remember_erased
 from config.backups.errors import DatabaseDamaged, NoRoom
 from config.backups.keys import key_in_use, mark_of
-from config.backups.repairing import repair_from_copies
+from config.backups.repairing import note_secret_key, repair_from_copies
 from documents.disk import is_disk_full
 from evaluation.administration.log.models import LogSeal
 from evaluation.base.core import jobs
@@ -170,6 +170,7 @@ def _copy_if_possible(*, wait: bool = True) -> None:
 
 def _copy_if_due() -> None:
     repair_from_copies()
+    note_secret_key()
     requests = dict(_requests().values_list("name", "at"))
     reason = next((reason for reason, name in REQUESTS.items() if name in requests), Reason.DAILY)
     latest, rows = copies.latest_good_copy(), _rows_checksum()

@@ -83,10 +83,11 @@ class Command(RepairingCommand):
         with copies.alone():
             copies.delete_unused_files()  # of a copy that was killed
             with suppress(OSError):  # on a full disk the site starts all the same, and tries again before each copy
-                shelf.claim_unmarked_names()
                 if settings.KEEPS_COPIES:
                     repair_from_copies()
         call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
+        with suppress(OSError):  # only now, so that a refused upgrade changes nothing
+            shelf.claim_unmarked_names()
         if settings.KEEPS_COPIES:
             remember_erased()  # also those of earlier releases
         call_command("collectstatic", verbosity=0, interactive=False, clear=True)

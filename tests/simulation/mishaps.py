@@ -165,9 +165,8 @@ def _voters_write(desk):
     """A voter scans the poster and writes about the first deputy, saying who she is."""
     turn, clerk = desk.year.active[0], desk.clerk
     desk.wait_until(desk.year.day("reports"))
-    page = desk.save(
-        clerk, _turn_to(desk, clerk.opens(clerk.opens(desk.year_address).links("opinion_sheet")[0]), "海报"), []
-    )
+    sheet = clerk.opens(desk.year_address).links("opinion_sheet", within="//nav[@class='menu']")[0]
+    page = desk.save(clerk, _turn_to(desk, clerk.opens(sheet), "海报"), [])
     form = Page(Client(), f"/say/{page.address.split('/')[2]}/")
     (remark,) = desk.office.said_about(turn, "poster")
     if form.fields("assessment"):  # a poster about one deputy offers no choice

@@ -29,6 +29,7 @@ from evaluation.base.core.installation import damage
 from evaluation.base.core.installation.clock import RESUMED, SWEEP, is_date_in_doubt, read_clock, record_run
 from evaluation.base.core.installation.schema import lacks_migrations
 from evaluation.base.core.models import Job, LastRun
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.roster.accounts.keepers import highest_congresses, most_administered
 from voting.keys.network import unreachable_holders
 from voting.models import Poll
@@ -62,7 +63,7 @@ def is_backed_up_since(seconds: float) -> bool:
 
 def last_backup_for_key_in_use() -> datetime | None:
     """Return when a backup file was last saved, unless the key has been replaced since."""
-    runs = dict(LastRun.objects.filter(name__in=("backup", NEW_KEY)).values_list("name", "at"))
+    runs = _last_runs(None)
     return None if NEW_KEY in runs else runs.get("backup")
 
 
@@ -73,8 +74,13 @@ def key_replaced() -> None:
 
 def last_run(what: str) -> float:
     """Return the Unix time of the named `LastRun`, or 0 if there is none."""
-    last = LastRun.objects.filter(name=what).first()
-    return last.at.timestamp() if last else 0
+    last = _last_runs(None).get(what)
+    return last.timestamp() if last else 0
+
+
+@once_per_page
+def _last_runs(_of_all: None) -> dict[str, datetime]:
+    return dict(LastRun.objects.values_list("name", "at"))
 
 
 # -- The checks, each with a message and a remedy.

@@ -16,7 +16,7 @@ from evaluation.base.core.todos import owed
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.queries import without_result
 from evaluation.cycle.plan.models import OwnStep, Plan
-from evaluation.cycle.plan.own_steps.declaring import order_of, own_steps_of
+from evaluation.cycle.plan.own_steps.declaring import order_of
 from evaluation.cycle.plan.queries import OVERSEEING
 from evaluation.cycle.plan.states import Concerns
 from evaluation.cycle.plan.steps import is_demanded
@@ -71,6 +71,7 @@ def progress_of(plan: Plan, reader: Membership) -> dict[str, StageProgress]:
     prefetch_related_objects([plan], Prefetch("steps", steps))
     taken: list[Any] = [step for step in plan.steps.all() if step.is_taken]
     year = Year(plan, reader, {step.stage for step in taken if step.has_todos})
+    year.steps = taken  # the page may have read them before, without their days
     first_steps = {step.stage: step for step in reversed(taken)}
     seen = _of_everybody if reader.role in OVERSEEING else _of_the_reader
     progress = {stage: seen(year, first_steps[stage]) for stage in year.listed if stage in first_steps}
@@ -83,7 +84,7 @@ def _of_own_steps(year: Year, shipped: Mapping[str, StageProgress]) -> dict[str,
     if not getattr(plan, "has_own_steps", True):
         return {}
     prefetch_related_objects([plan], Prefetch("own_steps", _own_steps_with_days()))
-    steps: dict[str, Any] = {step.key: step for step in own_steps_of(plan)}
+    steps: dict[str, Any] = {step.key: step for step in plan.own_steps.all()}
     reads_results = year.inside and reader.role in RECEIVING
     progress, earlier = {}, "done"
     for key in order_of(plan, list(steps.values())):

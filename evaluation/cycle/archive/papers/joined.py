@@ -3,6 +3,7 @@
 from django.db.models import Q
 
 from documents.facts.upward import JoinedMeeting, JoinedRow
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.transitions import NOBODY
 from evaluation.cycle.archive.queries import is_sealed
 from evaluation.cycle.meeting.models import Meeting
@@ -16,8 +17,10 @@ from evaluation.cycle.result.papers.results import votes_in_words
 from evaluation.cycle.result.queries import public_results
 
 
+@once_per_page
 def joined_plans(year: Plan) -> list[Plan]:
-    return list(counting_in(year).exclude(pk=year.pk).order_by("pk")) if year.is_year else []
+    may_have_some = year.is_year and getattr(year, "has_joined", True)
+    return list(counting_in(year).exclude(pk=year.pk).order_by("pk")) if may_have_some else []
 
 
 def unsealed_meetings(year: Plan) -> list[Plan]:

@@ -28,7 +28,7 @@ from evaluation.cycle.archive.errors import OwnReturnedResult
 from evaluation.cycle.archive.filing.register import count_papers, filed_papers, pending_papers
 from evaluation.cycle.archive.forms.archive import CorrectionForm, DestructionForm
 from evaluation.cycle.archive.letters.issuing import stale_record
-from evaluation.cycle.archive.models import Supplement, UpwardReport
+from evaluation.cycle.archive.models import Supplement
 from evaluation.cycle.archive.papers.joined import unsealed_meetings
 from evaluation.cycle.archive.queries import (
     READERS,
@@ -47,6 +47,7 @@ from evaluation.cycle.archive.views.papers import readable_copies
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import vocabulary_of
+from evaluation.cycle.plan.queries import has_joined
 from evaluation.cycle.plan.states import PlanState, Stage
 from evaluation.cycle.plan.steps import with_step
 from evaluation.cycle.result.tally.transitions import CORRECT_TALLY
@@ -72,7 +73,9 @@ def plan_of(request: MemberRequest, code: str) -> Plan:
 
 @require_safe
 def archive(request: MemberRequest, code: str) -> HttpResponse:
-    return render(request, "archive/archive.html", archive_facts(request, plan_of(request, code)))
+    plans = plans_visible_to(request.membership).select_related("upward_report__by__user")
+    plan = get_object_or_404(plans.annotate(has_joined=has_joined()), code=code)
+    return render(request, "archive/archive.html", archive_facts(request, plan))
 
 
 def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[str, object]:
@@ -80,7 +83,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
     possible = allowed_among(request.membership, (FILE_PAPER, SEAL, REPORT), plan)
     job, organises = last_job(plan), FILE_PAPER in possible
     bundles = list(plan.bundles.select_related("corrects", "sealed_by__user"))
-    upward = UpwardReport.objects.filter(plan=plan).select_related("by__user").first()
+    upward = getattr(plan, "upward_report", None)
     pending = pending_papers(plan) if bundles else []
     return {
         "plan": plan,

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from django.db.models import Exists, OuterRef
 
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.cycle.plan.models import OwnStep, Plan
 from evaluation.cycle.plan.stages import After, DefinedStage, MenuLine, Wording, known_stages
 from evaluation.cycle.plan.states import Concerns
@@ -21,6 +22,7 @@ def has_own_steps() -> Exists:
     return Exists(OwnStep.objects.filter(plan=OuterRef("pk")))
 
 
+@once_per_page
 def own_steps_of(plan: Plan) -> list[OwnStep]:
     return list(plan.own_steps.all()) if getattr(plan, "has_own_steps", True) else []
 

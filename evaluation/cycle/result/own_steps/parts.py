@@ -61,6 +61,8 @@ def is_concerned(step: OwnStep, about: Concerned) -> bool:
 
 def _concerned(step: OwnStep, only: Assessment | None = None) -> dict[Concerned, list[Assessment]]:
     """Return those whom the step concerns, each with the deputies from whose days their last day is counted."""
+    if step.concerns == Concerns.OFFICE and counted_deadline(step) is None:
+        return {None: []}
     deputies = list(_taking_part(step).filter(pk=only.pk) if only else _taking_part(step))
     if step.is_per_deputy:
         return {

@@ -165,7 +165,7 @@ class DutyFile:
             year.honours += [year.honour] if year.honour else []
 
     def _own_steps(self, years: dict[int, FileYear]) -> None:
-        if not any(year.reports or year.participation for year in years.values()):
+        if not any(year.has_steps for year in years.values()):
             return
         own = records_visible_to(self.reader).filter(held_with(self.mandate, "assessment__mandate"))
         for record in own.filter(step__plan__state__in=IN_FORCE).select_related("step__plan").order_by("day", "pk"):

@@ -48,6 +48,7 @@ class FileYear:
     reports: list[Report] = field(default_factory=list)  # the earliest first
     is_known: bool = False  # a plan of the year has the deputy, or left them out
     rectifies: bool = False  # the plan under which the deputy reported follows up problems
+    has_steps: bool = False  # something is recorded about the deputy on a step of the office's own
     items: list[Item] = field(default_factory=list)
     proposals: list[str] = field(default_factory=list)
     honours: list[str] = field(default_factory=list)

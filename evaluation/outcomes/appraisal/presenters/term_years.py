@@ -24,6 +24,7 @@ from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.problems.courses import first_years, latest_of
 from evaluation.cycle.rectification.queries import visible_to as items_visible_to
 from evaluation.cycle.rectification.queries import with_disputes
+from evaluation.cycle.result.models import StepRecord
 from evaluation.outcomes.appraisal.models import Commendation, YearOutcome
 from evaluation.outcomes.appraisal.presenters.file_year import FileYear, outstanding_problem
 from evaluation.outcomes.appraisal.queries import has_left
@@ -248,8 +249,10 @@ class _Years:
             Q(mandate__in=self.seats) | Q(mandate=None, plan__in=[plan.pk for plan in plans]), plan__state__in=IN_FORCE
         )
         rectifies = ExpressionWrapper(with_step(Stage.RECTIFICATION), BooleanField())
-        rows = listed.annotate(rectifies=rectifies).order_by("pk")
-        named = rows.values_list("pk", "name", "participation", "rectifies", "plan__year", "mandate", named=True)
+        has_steps = Exists(StepRecord.objects.filter(assessment=OuterRef("pk")))
+        rows = listed.annotate(rectifies=rectifies, has_steps=has_steps).order_by("pk")
+        columns = ("pk", "name", "participation", "rectifies", "has_steps", "plan__year", "mandate")
+        named = rows.values_list(*columns, named=True)
         typed: dict[int, set[str]] = defaultdict(set)  # a name that is not tied to the roster may be a deputy's
         of_seats = []
         for row in named:
@@ -267,6 +270,7 @@ class _Years:
                 told_in[row.pk] = told
                 told.is_known = True
                 told.rectifies |= row.rectifies
+                told.has_steps |= row.has_steps
                 if told.participation != Participation.ACTIVE:
                     told.participation = row.participation
         heirs = {row.pk: (heir, row.plan__year) for seat, row in of_seats if (heir := self._heir(seat))}

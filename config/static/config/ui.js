@@ -35,7 +35,13 @@
   // a long menu shows its marked entry
   const entries = document.querySelector(".entries");
   const marked = entries && entries.querySelector("[aria-current]");
-  if (marked) entries.scrollTop = marked.getBoundingClientRect().bottom - entries.getBoundingClientRect().bottom + marked.offsetHeight;
+  function showMarked() {
+    entries.scrollTop += marked.getBoundingClientRect().bottom - entries.getBoundingClientRect().bottom + marked.offsetHeight;
+  }
+  if (marked) {
+    showMarked();
+    addEventListener("resize", showMarked);
+  }
 
   // A file field speaks the browser's language, so an area in the page's language stands in its place.
   // The field lies over the area, unseen, and takes the click and the dropped files.

@@ -19,6 +19,7 @@ CHANGED = {
     "archive_keptcopy.names": "gains the names in use that occur in those lines",
     "archive_keptcopy.edition": "names the release that worded those lines",
     "core_listcolumns.list_key": "a list has a key of its own instead of the path of its class",
+    "core_listcolumns.columns": "a column whose heading was reworded gets its new name; the office's heading stays",
     "core_todo.due_on": "derived anew after migrating: a sign-off is not due before the last day of its items",
     "plan_planstep.is_strict": "written anew after migrating: sealing a review does not wait for rectification",
     "plan_planstep.waits_for": "written anew after migrating, for the same reason",

@@ -209,7 +209,7 @@ def backup_checks(*, may_save: bool) -> Iterator[HealthCheck]:
 
 
 def last_backup_check(*, may_save: bool = False) -> HealthCheck:
-    runs = dict(LastRun.objects.filter(name__in=("backup", NEW_KEY)).values_list("name", "at"))
+    runs = _last_runs(None)
     remedy, page = (_("Save a backup now."), "back_up") if may_save else (_who_backs_up(), "")
     if (saved := runs.get("backup")) is None:
         return HealthCheck(

@@ -27,7 +27,7 @@ class DayField(forms.DateField):
 
 
 class TimeOfDayField(forms.TimeField):
-    widget = forms.TimeInput({"type": "time"}, format="%H:%M")
+    widget: forms.Widget | type[forms.Widget] = forms.TimeInput({"type": "time"}, format="%H:%M")
 
 
 class DayAndTimeInput(forms.DateTimeInput):

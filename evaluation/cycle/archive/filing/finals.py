@@ -10,6 +10,7 @@ from documents.facts import Paper
 from documents.finals import lines_of_draft
 from documents.finals.changes import plain
 from documents.papers import render
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.roster.models import Congress
 from evaluation.cycle.archive.filing.register import handed_out
 from evaluation.cycle.archive.models import OF_A_FINAL, FinalVersion, KeptCopy
@@ -40,6 +41,7 @@ def sealed_plan_of(congress: Congress, plan: Plan | None, key: str) -> Plan | No
     return plan if plan and is_sealed(plan) else None
 
 
+@once_per_page
 def current_finals(plan: Plan) -> dict[str, FinalVersion]:
     """By the key of their paper."""
     finals = FinalVersion.objects.filter(_of(plan), withdrawn_because="")

@@ -145,6 +145,7 @@ contracts: setup
 	.venv/bin/lint-imports --no-cache
 # Of other people's migrations we choose none. Ours are linted on PostgreSQL, where old code runs beside a new schema
 # during an upgrade; on SQLite the linter takes every rebuilt table for a new NOT NULL column.
+# 0012_stage_keys only widens two text columns, which the linter cannot tell from narrowing them.
 # Those after 0001_initial in --ignore-name are refused only for a unique index on a column that they add, empty.
 # Those of the last three also have old columns, but are weaker than the constraint that they replace.
 OWN_APPS = $(notdir $(patsubst %/migrations,%,$(wildcard */migrations evaluation/*/*/migrations)))
@@ -152,8 +153,8 @@ migrations: setup
 	@data=$$(mktemp -d); trap "rm -rf $$data" EXIT; export DATA_DIR=$$data; set -x; \
 	  $(PY) manage.py check && $(PY) manage.py makemigrations --skip-checks --check --dry-run && \
 	  $(PY) -m tests.with_services $(PY) manage.py lintmigrations --skip-checks --quiet ok ignore --no-cache --project-root-path . \
-	    --ignore-name 0001_initial 0003_subjects 0005_bare_names 0002_terms_and_objections 0006_number_series \
-	    0007_number_issuer --include-apps $(OWN_APPS)
+	    --ignore-name 0012_stage_keys 0001_initial 0003_subjects 0005_bare_names \
+	    0002_terms_and_objections 0006_number_series 0007_number_issuer --include-apps $(OWN_APPS)
 
 test-sqlite: test-sweeps test-covered
 # A sweep says little about what is checked: branch coverage, into .coverage.json, is that of the other tests.

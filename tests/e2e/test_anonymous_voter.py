@@ -25,7 +25,7 @@ def test_a_voter_says_something_and_looks_it_up(form: str, phone: Opens, scripte
     before = {cookie["name"] for cookie in voter.page.context.cookies()}
 
     # when the voter says something
-    voter.writes("您的意见", "希望多到村里来。").chooses("问题或建议").presses("提交意见").sees("您的意见已收到")
+    voter.writes("您的意见", "希望多到村里来。").chooses("履职问题").presses("提交意见").sees("您的意见已收到")
     code = voter.page.locator(".code").inner_text()
 
     # then it has arrived, there is a code, and no session

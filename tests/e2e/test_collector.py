@@ -24,7 +24,7 @@ def test_a_collector_writes_opinions_down(people: People, phone: Opens) -> None:
 
     # when two opinions are written down one after the other
     visitor.chooses("述职代表", "唐小溪").chooses("走访").writes("地点", "柳湾村").writes("意见", "村口路灯坏了")
-    visitor.chooses("问题或建议").presses("保存这条意见").sees("已登记")
+    visitor.chooses("履职问题").presses("保存这条意见").sees("已登记")
     assert visitor.page.get_by_label("地点").input_value() == "柳湾村"  # the visit goes on at the same place
     visitor.chooses("述职代表", "唐小溪").chooses("走访").writes("意见", "多组织法律宣传").presses("保存这条意见")
 

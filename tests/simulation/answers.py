@@ -189,7 +189,7 @@ def _opinions_that_wait(desk, person, page):
         (words,) = page[text]
         for turn, remark in list(desk.unread):
             if remark.text in words and VOTERS_OWN_WORDS in words:
-                nature = "问题或建议" if remark.is_problem else "一般意见"
+                nature = "履职问题" if remark.is_problem else "一般意见"
                 page.fill(text, remark.text).fill(name.replace("passes", "nature"), nature).fill(name, "on")
                 page.offer(name.replace("passes", "topic"), "")
                 yield partial(desk.pass_on, turn, remark)
@@ -218,7 +218,7 @@ def _opinions(desk, person, page):
             if remark.text not in known:
                 row = page.new_row()
                 page.fill(f"{row}about", offered[turn.deputy]).fill(f"{row}text", remark.text)
-                page.fill(f"{row}nature", "问题或建议" if remark.is_problem else "一般意见")
+                page.fill(f"{row}nature", "履职问题" if remark.is_problem else "一般意见")
                 yield partial(turn.remarks.append, remark)
     if page.fields("closes"):
         page.fill("closes", "on")

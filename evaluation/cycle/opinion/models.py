@@ -1,3 +1,5 @@
+from typing import cast
+
 from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
@@ -29,12 +31,18 @@ class OpinionTopic(models.Model):
 
 
 class Opinion(models.Model):
-    """One opinion about one deputy. The voter is not stored: only who wrote it down, and perhaps a private code.
+    """One opinion. The voter is not stored: only who wrote it down, and perhaps a private code.
 
+    An opinion about several deputies has a row for each, with the same `joint_code`. One about no deputy has `in_plan`
+    in place of `assessment`.
     Only the office sees an opinion until it releases it. Everybody else reads opinions through `queries.released`.
     """
 
-    assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="opinions", db_index=False)
+    assessment = models.ForeignKey(
+        Assessment, models.PROTECT, null=True, blank=True, related_name="opinions", db_index=False
+    )
+    in_plan = models.ForeignKey(Plan, models.PROTECT, null=True, blank=True, related_name="opinions_about_nobody")
+    joint_code = models.CharField(max_length=32, blank=True, default="", db_default="")
     channel = models.CharField(_("channel"), max_length=10, choices=Channel)
     heard_on = models.DateField(_("date"))
     place = models.CharField(_("place"), max_length=80, blank=True)
@@ -46,7 +54,10 @@ class Opinion(models.Model):
     shows_wording = models.BooleanField(default=False, db_default=False)
     tags = models.JSONField(_("tags"), default=list)
     is_problem = models.BooleanField(_("raises a problem"), default=False)
+    is_public = models.BooleanField(default=False, db_default=False)
     is_praise = models.BooleanField(null=True, blank=True)  # None if nobody has decided whether it is praise
+    # its topic across the plan, by which it is ranked; `topic` is its group among one deputy's opinions
+    label = models.CharField(max_length=200, blank=True, default="", db_default="")
     stands_alone = models.BooleanField(default=False, db_default=False)  # the office took it out of a topic
     state = models.CharField(max_length=12, choices=OpinionState, default=OpinionState.KEPT)
     # why it is held or set aside, or to whom it was referred
@@ -73,6 +84,10 @@ class Opinion(models.Model):
         return self.text[:30]
 
     @property
+    def plan(self) -> Plan:
+        return self.assessment.plan if self.assessment else cast("Plan", self.in_plan)
+
+    @property
     def own_words(self) -> str:
         """Return the voter's original wording. Only the office and the holder of the private code may see it."""
         return self.original or self.text
@@ -88,9 +103,11 @@ class Opinion(models.Model):
 
     @property
     def nature(self) -> Nature:
-        """Return whether it is a problem, praise or neither. One released without a decision is a general opinion."""
+        """Return its kind. One that was released without a decision is a general opinion."""
         if self.is_problem:
             return Nature.PROBLEM
+        if self.is_public:
+            return Nature.PUBLIC
         if self.is_waiting and self.is_praise is None:
             return Nature.UNDECIDED
         return Nature.PRAISE if self.is_praise else Nature.OTHER

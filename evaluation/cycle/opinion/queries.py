@@ -336,7 +336,7 @@ def recent_posts(poster: OpinionPoster, day: date) -> int:
 
 def last_look_up_day(opinion: Opinion) -> date:
     """Until when its private code works."""
-    return opinion.made_on + timedelta(days=Rules.of(opinion.assessment.plan.parameters).anonymous_lookup_days)
+    return opinion.made_on + timedelta(days=Rules.of(opinion.plan.parameters).anonymous_lookup_days)
 
 
 def problems_put_off(by: Membership) -> QuerySet[Opinion]:

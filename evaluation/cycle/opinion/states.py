@@ -10,6 +10,7 @@ class Channel(TextChoices):
     TELEPHONE = "telephone", _("Phone")
     WEB = "web", _("Anonymous web form")
     MEETING = "meeting", _("At the meeting")
+    SURVEY = "survey", pgettext_lazy("a channel", "Survey")
 
 
 class OpinionState(TextChoices):
@@ -27,16 +28,19 @@ class Nature(TextChoices):
     """What an opinion is, the weightiest first. A group is what the weightiest of its opinions is."""
 
     UNDECIDED = "undecided", pgettext_lazy("opinion", "Not decided")  # nobody has said
-    PROBLEM = "problem", pgettext_lazy("opinion", "Problem or suggestion")
+    PROBLEM = "problem", pgettext_lazy("opinion", "Problem of conduct")  # the subject's own, to be rectified
+    PUBLIC = "public", pgettext_lazy("opinion", "Public matter")  # for a unit to deal with
     OTHER = "other", pgettext_lazy("opinion", "General opinion")
     PRAISE = "praise", pgettext_lazy("opinion", "Praise")
 
 
-DECIDED = (Nature.PROBLEM, Nature.OTHER, Nature.PRAISE)
+DECIDED = (Nature.PROBLEM, Nature.PUBLIC, Nature.OTHER, Nature.PRAISE)
 # what an office's own table may call them
 NATURE_WORDS = {
     **dict.fromkeys(("问题", "反映问题", "存在问题", "批评", "批评意见", "不足"), Nature.PROBLEM.value),
     **dict.fromkeys(("建议", "意见建议", "批评建议", "问题建议", "问题和建议", "问题或建议"), Nature.PROBLEM.value),
+    **dict.fromkeys(("履职问题", "代表履职问题"), Nature.PROBLEM.value),
+    **dict.fromkeys(("公共事项", "公共事务", "民生事项", "民生问题"), Nature.PUBLIC.value),
     **dict.fromkeys(("一般意见", "意见", "其他", "其他意见"), Nature.OTHER.value),
     **dict.fromkeys(("表扬", "肯定", "肯定性意见"), Nature.PRAISE.value),
 }
@@ -44,4 +48,10 @@ NATURE_WORDS = {
 
 def fields_of(nature: str) -> dict[str, bool]:
     """The fields of an opinion that say this; none where nobody has said anything."""
-    return {"is_problem": nature == Nature.PROBLEM, "is_praise": nature == Nature.PRAISE} if nature in DECIDED else {}
+    if nature not in DECIDED:
+        return {}
+    return {
+        "is_problem": nature == Nature.PROBLEM,
+        "is_public": nature == Nature.PUBLIC,
+        "is_praise": nature == Nature.PRAISE,
+    }

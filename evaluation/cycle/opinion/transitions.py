@@ -54,7 +54,7 @@ _SETTLEABLE = [Condition(need.holds | put_off_in_archive(), need.refusal) for ne
 class _Settling(Transition[Opinion]):
     def moves(self, row: Opinion) -> bool:
         """A sealed release stays one: sealed papers rest on its state, its group and its wording."""
-        return not (row.state == OpinionState.KEPT and row.assessment.plan.state in ARCHIVED)
+        return not (row.state == OpinionState.KEPT and row.plan.state in ARCHIVED)
 
 
 _settling = partial(

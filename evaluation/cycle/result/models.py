@@ -35,7 +35,9 @@ class VoterRemark(models.Model):
     state = models.CharField(max_length=12, choices=RemarkState)
     state_reason = models.CharField(max_length=200, blank=True, default="", db_default="")
     is_problem = models.BooleanField(default=False)
+    is_public = models.BooleanField(default=False, db_default=False)
     is_praise = models.BooleanField(null=True, blank=True)  # None if nobody has decided whether it is praise
+    label = models.CharField(max_length=200, blank=True, default="", db_default="")  # its topic across the plan
 
     class Meta:
         ordering = ["pk"]

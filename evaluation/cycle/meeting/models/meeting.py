@@ -334,7 +334,9 @@ class Remark(models.Model):
     raised_by = models.CharField(_("raised by"), max_length=60, blank=True)
     answer = models.TextField(blank=True)
     is_problem = models.BooleanField(default=False)
+    is_public = models.BooleanField(default=False, db_default=False)
     is_praise = models.BooleanField(default=False, db_default=False)
+    label = models.CharField(max_length=200, blank=True, default="", db_default="")  # its topic across the plan
     # The minutes always show `text`. The next fields decide what the feedback letter and rectification get.
     # set if the office passes the remark on in other words
     wording = models.TextField(blank=True, default="", db_default="")

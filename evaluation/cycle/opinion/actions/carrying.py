@@ -20,7 +20,7 @@ from evaluation.cycle.opinion.transitions import (
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import IN_FORCE
 
-_COPIED = ("channel", "heard_on", "place", "text", "original", "tags", "is_problem", "is_praise")
+_COPIED = ("channel", "heard_on", "place", "text", "original", "tags", "is_problem", "is_praise", "label")
 
 
 @atomic_action

@@ -105,7 +105,7 @@ def add_opinion(request: MemberRequest) -> HttpResponse:
     def next_one(last: Opinion) -> HttpResponse:
         same = {"channel": last.channel, "heard_on": last.heard_on, "place": last.place}
         same |= {OWNER: request.POST[OWNER]} if OWNER in request.POST else {}
-        plan = last.assessment.plan
+        plan = last.plan
         same |= {} if plan.subjects == DEPUTY else {"plan": plan.code}  # the page keeps the words for its subjects
         return redirect(reverse("add_opinion", query={"assessment": last.assessment_id, **same}))
 

@@ -155,7 +155,7 @@ def _posters_to_go_on(poster: OpinionPoster | None, about: list[Assessment]) -> 
 
 def _receipt(request: HttpRequest, sent: poster_actions.Posted, others: Sequence[OpinionPoster]) -> HttpResponse:
     """The code travels in a form or behind the # of an address, so it reaches no log."""
-    code, plan = sent.private_code, sent.opinion.assessment.plan
+    code, plan = sent.private_code, sent.opinion.plan
     name_office(request, plan.congress)
     speak_of(plan.subjects)
     facts = {

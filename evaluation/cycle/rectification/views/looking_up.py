@@ -66,7 +66,7 @@ def confirm_resolved(request: HttpRequest) -> HttpResponse:
         opinion = opinion_of(code)
     except UnknownCode as refusal:
         return render(request, LOOK_UP, {"form": LookUpForm(), "refusal": refusal}, status=refusal.status)
-    parts, by = len(parts_of(code)), system_membership(opinion.assessment.plan.congress)
+    parts, by = len(parts_of(code)), system_membership(opinion.plan.congress)
     is_whole = parts == 1 or "resolved" in request.POST
     form = ResolvedForm(request.POST) if is_whole else PartsResolvedForm(request.POST, parts=parts)
 
@@ -89,7 +89,7 @@ def confirm_resolved(request: HttpRequest) -> HttpResponse:
 
 def _progress(request: HttpRequest, opinion: Opinion, code: str, sent: LookUpForm | None = None) -> dict[str, object]:
     """The template context: the opinion, and what became of each of its parts."""
-    name_office(request, opinion.assessment.plan.congress)
+    name_office(request, opinion.plan.congress)
     parts = [_outcome(part) for part in parts_of(code)]
     blank = PartsResolvedForm(parts=len(parts)) if len(parts) > 1 else ResolvedForm()
     form = sent if isinstance(sent, type(blank)) else blank
@@ -100,7 +100,7 @@ def _progress(request: HttpRequest, opinion: Opinion, code: str, sent: LookUpFor
         "last_day": last_look_up_day(opinion),
         "code": code,
         "parts": parts,
-        "is_over": opinion.assessment.plan.state != PlanState.RUNNING
+        "is_over": opinion.plan.state != PlanState.RUNNING
         and not any(part["is_open"] or part["awaits_ruling"] or part["put_off"] for part in parts),
         "is_asked": any(part["is_open"] and part["is_asked"] for part in parts),
     }
@@ -125,7 +125,7 @@ def _outcome(opinion: Opinion) -> dict[str, object]:
         "awaits_ruling": any(dispute.state == DisputeState.WAITING for dispute in disputes.values()),
         "is_open": is_followed(opinion),
         "put_off": _put_off(opinion),
-        "has_list": has_step(opinion.assessment.plan, Stage.RECTIFICATION),
+        "has_list": has_step(opinion.plan, Stage.RECTIFICATION),
     }
 
 

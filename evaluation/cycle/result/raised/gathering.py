@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
+from itertools import chain
 from typing import Any
 
 from django.db.models import F, Q, QuerySet, TextChoices
@@ -15,12 +16,13 @@ from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.states import Channel, Nature, OpinionState
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.result.models import RemarkState, VoterRemark
 
 Origin = Opinion | Remark | VoterRemark
 Assessments = Sequence[int] | QuerySet[Assessment]
 BALLOT = "ballot"
+NO_SUBJECT = 0  # in place of the ID of an assessment, for an opinion about nobody
 SOURCES: dict[str, Any] = {
     **dict(Channel.choices),
     RemarkKind.COMMENT: _("Comment in the hall"),
@@ -61,6 +63,16 @@ class Raised:
     reason: str = ""
 
     @property
+    def statement(self) -> str:
+        """Return what the entries of one opinion about several subjects share. Totals count each once."""
+        return getattr(self.origin, "joint_code", "") or self.key
+
+    @property
+    def topic(self) -> str:
+        """Return its topic across the plan, which is only a label. `title` is that of its group."""
+        return self.origin.label
+
+    @property
     def is_passed_on(self) -> bool:
         return self.state == RaisedState.PASSED_ON
 
@@ -78,6 +90,10 @@ class Raised:
         return self.nature == Nature.PROBLEM
 
     @property
+    def is_public(self) -> bool:
+        return self.nature == Nature.PUBLIC
+
+    @property
     def is_collected(self) -> bool:
         """Whether it came in by the collection of opinions, on whatever day, and not in the hall or on a ballot."""
         return isinstance(self.origin, Opinion)
@@ -92,7 +108,7 @@ def everything_raised(assessments: Assessments, opinions: Q | None = None) -> di
     origin         its row, which holds the raw words: for the office alone
     assessment_id  the deputy or other subject
     source         the `Channel` of an opinion, the `RemarkKind` of a remark in the hall, or `BALLOT`
-    nature         problem or suggestion, praise, or other; undecided only while it is not passed on
+    nature         its kind; undecided only while it is not passed on
     state          exactly one `RaisedState`; the states add up to all that came in
     wording        the one wording that was passed on, which any page or paper may show; empty in any other state
     title          of the group that a passed-on opinion is in; else empty
@@ -101,9 +117,29 @@ def everything_raised(assessments: Assessments, opinions: Q | None = None) -> di
     The wording is changed by one action: `evaluation.cycle.result.raised.actions.reword_raised`.
     """
     gathered: dict[int, list[Raised]] = defaultdict(list)
-    for raised in (*_opinions(assessments, opinions or Q()), *_remarks(assessments), *_comments(assessments)):
+    collected = _opinions(Q(opinions or Q(), assessment__in=assessments))
+    for raised in (*collected, *_remarks(assessments), *_comments(assessments)):
         gathered[raised.assessment_id].append(raised)
     return gathered
+
+
+def about_nobody(plans: Sequence[int] | QuerySet[Plan]) -> list[Raised]:
+    """Return the opinions of these plans that concern no subject, in any state. One query."""
+    return list(_opinions(Q(in_plan__in=plans)))
+
+
+def once_each(entries: Iterable[Raised]) -> list[Raised]:
+    """Return the entries with one for each opinion, however many subjects it is about. Every total counts these."""
+    first: dict[str, Raised] = {}
+    for raised in entries:
+        first.setdefault(raised.statement, raised)
+    return list(first.values())
+
+
+def raised_in(plan: Plan) -> list[Raised]:
+    """Return all that was raised in a plan, in any state, with an entry for each subject: see `once_each`."""
+    gathered = everything_raised(Assessment.objects.filter(plan=plan).order_by())
+    return [*chain.from_iterable(gathered.values()), *about_nobody([plan.pk])]
 
 
 def passed_on(assessments: Assessments, opinions: Q | None = None) -> dict[int, list[Raised]]:
@@ -117,8 +153,8 @@ def passed_on(assessments: Assessments, opinions: Q | None = None) -> dict[int, 
     return gathered
 
 
-def _opinions(assessments: Assessments, wanted: Q) -> Iterator[Raised]:
-    for opinion in Opinion.objects.filter(wanted, assessment__in=assessments).select_related("topic").order_by("pk"):
+def _opinions(wanted: Q) -> Iterator[Raised]:
+    for opinion in Opinion.objects.filter(wanted).select_related("topic").order_by("pk"):
         state = _STATES.get(opinion.state, RaisedState.WAITING)
         is_passed_on = state == RaisedState.PASSED_ON
         title = opinion.topic.title if opinion.topic and is_passed_on else ""
@@ -126,7 +162,7 @@ def _opinions(assessments: Assessments, wanted: Q) -> Iterator[Raised]:
         yield Raised(
             key=f"opinion-{opinion.pk}",
             origin=opinion,
-            assessment_id=opinion.assessment_id,
+            assessment_id=opinion.assessment_id or NO_SUBJECT,
             source=opinion.channel,
             nature=opinion.nature,
             state=state,
@@ -137,8 +173,8 @@ def _opinions(assessments: Assessments, wanted: Q) -> Iterator[Raised]:
 
 
 def spoken() -> QuerySet[Remark]:
-    """Return the remarks in the hall. A leader's closing words are among them only where they name a problem."""
-    counts = Q(is_problem=True) | ~Q(kind=RemarkKind.LEADERSHIP)
+    """Return the remarks in the hall. A leader's closing words are among them only where they ask for something."""
+    counts = Q(is_problem=True) | Q(is_public=True) | ~Q(kind=RemarkKind.LEADERSHIP)
     return Remark.objects.filter(counts, agenda_item__meeting__practice_of=None)
 
 
@@ -161,6 +197,8 @@ def _remarks(assessments: Assessments) -> Iterator[Raised]:
 def _nature(row: Remark | VoterRemark, state: RaisedState) -> Nature:
     if row.is_problem:
         return Nature.PROBLEM
+    if row.is_public:
+        return Nature.PUBLIC
     is_unstated = not row.is_praise if isinstance(row, Remark) else row.is_praise is None
     if is_unstated and state == RaisedState.WAITING:
         return Nature.UNDECIDED

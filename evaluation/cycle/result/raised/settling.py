@@ -29,7 +29,7 @@ from evaluation.cycle.opinion.errors import BodyMissing, BuiltOn, NotCollected, 
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import handler, is_cited, raw_reader
 from evaluation.cycle.opinion.rules import LONGEST_CELL
-from evaluation.cycle.opinion.states import DECIDED, Nature, OpinionState, fields_of
+from evaluation.cycle.opinion.states import Nature, OpinionState, fields_of
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.relations import stands_to
 from evaluation.cycle.result.errors import NotHeard
@@ -177,8 +177,8 @@ def _move(row: Origin, about: Assessment) -> None:
 def apply_settlement(row: Remark | VoterRemark, settlement: Settlement) -> None:
     """Put it into the fields of the row, which is not saved. Raises BodyMissing, ReasonMissing, TextTooLong."""
     row.state_reason = settlement.checked_reason()
-    if settlement.nature in DECIDED:
-        row.is_problem, row.is_praise = settlement.nature == Nature.PROBLEM, settlement.nature == Nature.PRAISE
+    for name, value in fields_of(settlement.nature).items():
+        setattr(row, name, value)
     row.state = (_OF_A_REMARK if isinstance(row, Remark) else _OF_A_COMMENT)[settlement.state]
     if settlement.wording:
         _word(row, settlement.wording)
@@ -211,7 +211,8 @@ def split_raised(*, assessment: Assessment, origin: Origin, parts: Sequence[str]
         if isinstance(part, Remark):
             part.text, part.wording, part.state = checks.clean_text(text, LONGEST_CELL), "", OpinionState.KEPT
         else:
-            part.is_problem, part.is_praise, part.state = False, None, OpinionState.UNREAD  # the value of both tables
+            part.is_problem, part.is_public, part.is_praise, part.label = False, False, None, ""
+            part.state = OpinionState.UNREAD  # the value of both tables
             _word(part, text)
         if isinstance(part, Opinion):
             part.topic, part.shows_wording = None, False

@@ -57,7 +57,7 @@ def test_a_general_opinion_is_in_the_letter_and_the_figures_add_up(about, people
 
 
 def test_the_choice_of_a_form_names_suggestions():
-    assert dict(OpinionForm.base_fields["nature"].choices)["problem"] == "问题或建议"
+    assert dict(OpinionForm.base_fields["nature"].choices)["problem"] == "履职问题"
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from evaluation.base.core.todos import owed
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.plan.models import Assessment, Closing
+from evaluation.cycle.plan.models import Assessment, Closing, Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.rectification.states import (
     DONE,
@@ -24,6 +24,7 @@ from evaluation.cycle.rectification.states import (
     DisputeState,
     ItemSource,
     ItemState,
+    MatterState,
     Outcome,
 )
 from evaluation.cycle.result.models import VoterRemark
@@ -280,3 +281,45 @@ class Evidence(models.Model):
     @property
     def is_photo(self) -> bool:
         return self.name.lower().endswith((".jpg", ".jpeg", ".png"))
+
+
+class PublicMatter(Case):
+    """Something that voters raised and a unit must solve. Read it as a `matters.queries.Matter`, with its entries."""
+
+    plan = models.ForeignKey(Plan, models.PROTECT, related_name="matters")
+    topic = models.CharField(max_length=200, blank=True)
+    # What the office typed. Where it typed nothing, the wording and the villages are those of the entries.
+    own_wording = models.TextField(blank=True)
+    own_villages = models.CharField(max_length=200, null=True, blank=True)  # noqa: DJ001 - "" names no village
+    unit = models.CharField(max_length=60, blank=True)
+    handed_on = models.DateField(null=True, blank=True)
+    due_on = models.DateField(null=True, blank=True)
+    reply = models.TextField(blank=True)  # the voter reads it
+    replied_on = models.DateField(null=True, blank=True)
+    done_on = models.DateField(null=True, blank=True)
+    state = models.CharField(max_length=12, choices=MatterState, default=MatterState.WORDED)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.title
+
+    @property
+    def deadline(self) -> Deadline:
+        return Deadline(self.handed_on, self.due_on)
+
+
+class MatterEntry(models.Model):
+    """The link from a public matter to one opinion, remark in the hall or comment on a ballot (`written`)."""
+
+    matter = models.ForeignKey(PublicMatter, models.CASCADE, related_name="links")
+    opinion = models.OneToOneField(Opinion, models.CASCADE, null=True, blank=True, related_name="matter_link")
+    remark = models.OneToOneField(Remark, models.CASCADE, null=True, blank=True, related_name="matter_link")
+    written = models.OneToOneField(VoterRemark, models.CASCADE, null=True, blank=True, related_name="matter_link")
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.matter_id)

@@ -1,5 +1,6 @@
 from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 
 class ItemState(TextChoices):
@@ -46,3 +47,11 @@ class DisputeState(TextChoices):
 
 
 MAINTAINED = (DisputeState.WAITING, DisputeState.UPHELD)  # the voter's word stands against the sign-off
+
+
+class MatterState(TextChoices):
+    """A public matter (交办事项): from its wording to the unit's last reply."""
+
+    WORDED = "worded", pgettext_lazy("public matter", "Not handed over")
+    HANDED_OVER = "handed_over", pgettext_lazy("public matter", "With the unit")
+    DONE = "done", pgettext_lazy("public matter", "Done")

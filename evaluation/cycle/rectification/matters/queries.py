@@ -1,0 +1,147 @@
+"""Reading public matters with the entries behind them.
+
+An entry counts in its matter only while it is public and passed on. A matter without such an entry has lapsed: nothing
+counts or prints it, and it stands again when an entry does.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from itertools import chain
+
+from django.db.models import F, Q, QuerySet
+
+from evaluation.base.core.free_text.personal_details import without_numbers
+from evaluation.cycle.meeting.models import Remark
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.rectification.models import MatterEntry, PublicMatter
+from evaluation.cycle.rectification.states import MatterState
+from evaluation.cycle.result.raised.gathering import Origin, Raised, about_nobody, everything_raised, once_each
+
+Plans = Sequence[int] | QuerySet[Plan]
+
+
+def wording_of(entries: Iterable[Raised]) -> str:
+    """Return what was passed on of these entries as one text, with each wording once."""
+    return "；".join(dict.fromkeys(raised.wording.strip().rstrip("。；;") for raised in entries))
+
+
+def villages_of(entries: Iterable[Raised]) -> str:
+    """Return the places where these entries were heard, each once. No deputy may read them."""
+    places = (raised.origin.place.strip() for raised in entries if isinstance(raised.origin, Opinion))
+    return "、".join(dict.fromkeys(filter(None, places)))
+
+
+@dataclass(frozen=True, slots=True)
+class Matter:
+    """A public matter as it may be shown, printed and counted.
+
+    row             has the plan, the topic, the unit, the days, the reply and the state
+    entries         those that count in it, with one for each subject: `count` takes each opinion once
+    has_lost_entry  an entry was set aside, referred or given another kind since the office last worded it
+    """
+
+    row: PublicMatter
+    entries: tuple[Raised, ...]
+    has_lost_entry: bool = False
+
+    @property
+    def count(self) -> int:
+        return len(once_each(self.entries))
+
+    @property
+    def wording(self) -> str:
+        """Return the office's words. Those may repeat an entry that was lost, so then the other entries speak."""
+        own = "" if self.has_lost_entry else self.row.own_wording
+        return without_numbers(own or wording_of(self.entries))
+
+    @property
+    def villages(self) -> str:
+        """Return the villages, for the office and the unit. No deputy may read them."""
+        own = None if self.has_lost_entry else self.row.own_villages
+        return without_numbers(villages_of(self.entries) if own is None else own)
+
+    @property
+    def is_handed_over(self) -> bool:
+        """Return whether a unit has it or has finished it."""
+        return self.row.state != MatterState.WORDED
+
+    @property
+    def is_done(self) -> bool:
+        return self.row.state == MatterState.DONE
+
+    def is_late_on(self, day: date) -> bool:
+        return self.row.state == MatterState.HANDED_OVER and self.row.deadline.is_late(day)
+
+
+@dataclass(frozen=True, slots=True)
+class PublicMatters:
+    """All that is public in some plans. Each public entry that was passed on is in one of `matters`, or is `loose`.
+
+    matters    those that stand, oldest first
+    lapsed     those in which no entry counts any more; only the office's sheet shows them
+    unplaced   the entries that are in no matter yet, with one for each subject
+    """
+
+    matters: list[Matter]
+    lapsed: list[Matter]
+    unplaced: list[Raised]
+    by_statement: dict[str, Matter]
+
+    @property
+    def loose(self) -> list[Raised]:
+        """Return the entries that are in no matter yet, each opinion once."""
+        return once_each(self.unplaced)
+
+    def matter_of(self, raised: Raised) -> Matter | None:
+        """Return the matter in which the entry counts. It may come from any other reading of the same plans."""
+        return self.by_statement.get(raised.statement) if counts_as_public(raised) else None
+
+
+def counts_as_public(raised: Raised) -> bool:
+    """Return whether it is public and passed on, and was not referred or set aside after its year was sealed."""
+    return raised.is_public and raised.is_passed_on and not getattr(raised.origin, "later_state", "")
+
+
+def link_field(origin: Origin) -> str:
+    """Return the field of `MatterEntry` that refers to such a row."""
+    return "opinion" if isinstance(origin, Opinion) else "remark" if isinstance(origin, Remark) else "written"
+
+
+def public_entries(plans: Plans) -> list[Raised]:
+    """Return the entries of these plans that count as public, with one for each subject. Four queries."""
+    gathered = everything_raised(Assessment.objects.filter(plan__in=plans).order_by(), Q(is_public=True))
+    return list(filter(counts_as_public, chain(*gathered.values(), about_nobody(plans))))
+
+
+def public_matters(plans: Plans, raised: Iterable[Raised] | None = None) -> PublicMatters:
+    """Return the matters and the loose public entries of these plans, in at most six queries.
+
+    A caller who has read all that was raised in them passes it as `raised`, which saves four.
+    """
+    entries = public_entries(plans) if raised is None else list(filter(counts_as_public, raised))
+    rows = list(PublicMatter.objects.filter(plan__in=plans))
+    links = MatterEntry.objects.filter(matter__plan__in=plans).annotate(joint_code=F("opinion__joint_code"))
+    statements = {(link_field(entry.origin), entry.origin.pk): entry.statement for entry in entries}
+    counting = set(statements.values())
+    placed: dict[str, int] = {}
+    losing: set[int] = set()
+    for link in links if rows else ():
+        field = "opinion" if link.opinion_id else "remark" if link.remark_id else "written"
+        statement = link.joint_code or statements.get((field, getattr(link, f"{field}_id")))
+        if statement in counting:
+            placed.setdefault(statement, link.matter_id)
+        else:
+            losing.add(link.matter_id)
+    held: dict[int | None, list[Raised]] = defaultdict(list)
+    for entry in entries:
+        held[placed.get(entry.statement)].append(entry)
+    read = {row.pk: Matter(row, tuple(held[row.pk]), row.pk in losing) for row in rows}
+    return PublicMatters(
+        matters=[matter for matter in read.values() if matter.entries],
+        lapsed=[matter for matter in read.values() if not matter.entries],
+        unplaced=held[None],
+        by_statement={statement: read[key] for statement, key in placed.items()},
+    )

@@ -7,7 +7,7 @@ from evaluation.base.core.free_text.submissions import LONGEST
 from evaluation.cycle.opinion.errors import ChannelNotInPlan, CollectionClosed, EmptyText, NotCollected, TooLong
 from evaluation.cycle.opinion.queries import closing_of
 from evaluation.cycle.opinion.states import Channel
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step, is_held
@@ -33,9 +33,14 @@ def check_collected(assessment: Assessment) -> None:
         raise CollectionClosed(name=assessment.subject.name, day=day)
 
 
+def open_channels(plan: Plan) -> list[str]:
+    """Return the channels through which a plan takes opinions: those that it names, and a survey."""
+    return [*Rules.of(plan.parameters).channels, Channel.SURVEY.value]
+
+
 def check_channel(assessment: Assessment, channel: str) -> None:
-    """Raise ChannelNotInPlan for a channel that the plan does not name."""
-    if channel not in Rules.of(assessment.plan.parameters).channels:
+    """Raise ChannelNotInPlan for a channel that the plan does not have."""
+    if channel not in open_channels(assessment.plan):
         known = Channel(channel).label if channel in Channel.values else channel
         raise ChannelNotInPlan(channel=known)
 

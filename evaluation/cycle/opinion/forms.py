@@ -22,13 +22,13 @@ from evaluation.base.core.wording import join_sentences
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.base.table_reader.sheets import LARGEST_FILE
+from evaluation.cycle.opinion.checks import open_channels
 from evaluation.cycle.opinion.queries import collectable, collecting
 from evaluation.cycle.opinion.recording import collectors
 from evaluation.cycle.opinion.rules import LONGEST_TITLE, MOST_NAMED
 from evaluation.cycle.opinion.states import DECIDED, Channel
 from evaluation.cycle.opinion.topics.proposing import split_words
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.subjects import subject_name
 
 READERS = _("Read by the office or a reader whom it names. Names and numbers are taken out before the deputy sees it.")
@@ -76,7 +76,7 @@ class OpinionForm(forms.Form):
         names = [(pk, name) for pk, _plan, name in found]
         self.fields["assessment"].choices = lambda: [("", BLANK_CHOICE_LABEL), *names]  # type: ignore[attr-defined]
         here = {plan for _pk, plan, _name in found}
-        named = {channel for plan in plans if plan.pk in here for channel in rules_of(plan).channels}
+        named = {channel for plan in plans if plan.pk in here for channel in open_channels(plan)}
         self.fields["channel"].choices = [c for c in Channel.choices if c[0] in named and c[0] != Channel.WEB]  # type: ignore[attr-defined]
         self.fields["heard_on"].initial = timezone.localdate
         if by.role == Role.ORGANISER:

@@ -1,5 +1,6 @@
 from django.urls import path
 
+from evaluation.cycle.opinion.survey.views import opinion_survey
 from evaluation.cycle.opinion.views import opinions, posters, topics
 
 urlpatterns = [
@@ -15,6 +16,7 @@ urlpatterns = [
     path("opinions/about/<slug:code>/close/", opinions.close_collection, name="close_collection"),
     path("opinions/about/<slug:code>/reopen/", opinions.reopen_collection, name="reopen_collection"),
     path("opinions/of/<slug:code>/poster/", posters.make_plan_poster, name="make_plan_poster"),
+    path("opinions/of/<slug:code>/survey/", opinion_survey, name="opinion_survey"),
     path("posters/<slug:code>/reports/", posters.show_reports, name="show_reports"),
     path("posters/<slug:code>/", posters.poster, name="poster"),
     path("posters/<slug:code>/poster.<slug:kind>", posters.poster_picture, name="poster_picture"),

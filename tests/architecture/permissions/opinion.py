@@ -21,6 +21,7 @@ moderate_opinions      GET    200     200    404    404    404   404     404    
 opinion_sheet      GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 opinion_sheet      POST   422     422    404    404    404   404     404    404    404   | 404    404   404    | in
 make_plan_poster   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
+opinion_survey     GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 show_reports       POST   set     403    404    404    404   404     404    404    404   | 404    404   404    | in
 opinion_topics     GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 opinion_topics     POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
@@ -55,7 +56,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         code,
     )
     return about | {
-        **{name: {"code": plan.code} for name in ("opinion_sheet", "make_plan_poster")},
+        **{name: {"code": plan.code} for name in ("opinion_sheet", "make_plan_poster", "opinion_survey")},
         "show_reports": {"code": poster.code},
         "report_for_voters": {"code": poster.code, "number": assessment.pk},
         "poster": {"code": poster.code},

@@ -30,6 +30,7 @@ CHANNELS = {
     "代表联络站": Channel.STATION,  # as the pages and the list that they export call it
     "电话": Channel.TELEPHONE,
     "来电": Channel.TELEPHONE,
+    **dict.fromkeys(("问卷", "问卷调查", "调查问卷", "问卷星", "腾讯问卷"), Channel.SURVEY),
 }
 
 

@@ -53,6 +53,7 @@ def opinion_columns(language: int) -> str:
         "day": ("date", "日期"),
         "text": ("opinion", "意见原话"),
         "place": ("place", "地点"),
+        "topic": ("topic", "主题"),
         "is_problem": ("是 if it raises a problem", "反映问题的填“是”"),
     }
     rows = (("、".join(column.words), meanings[column.field][language]) for column in sheet.OPINIONS.columns)

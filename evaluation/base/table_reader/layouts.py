@@ -84,6 +84,7 @@ class Layout:
     unique       fields that no two rows may share
     passed_over  a pattern for columns that are known and not needed
     carried      keys that a row without a name takes from the row above it
+    may_be_nameless  a row without a name is about nobody, and takes the `carried` keys only if the clerk says so
     rearrange    turns a sheet of another shape into lists, keeping the numbers of its rows
     complete     reads what depends on several cells, and changes the values of a list's records
     printed      the roster's names with marks
@@ -103,6 +104,7 @@ class Layout:
     unique: tuple[str, ...] = ()
     passed_over: str = POSTS
     carried: tuple[str, ...] = ()
+    may_be_nameless: bool = False
     rearrange: Callable[[Cells], Cells] | None = None
     complete: Callable[[ListReader], None] | None = None
     printed: tuple[str, ...] = ()

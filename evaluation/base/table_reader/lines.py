@@ -10,7 +10,7 @@ from evaluation.base.table_reader.entitlement import meanings
 from evaluation.base.table_reader.findings import Findings, SkippedRow
 from evaluation.base.table_reader.headers import Header, word_of
 from evaluation.base.table_reader.headings import Headings, heading_and_rest, leaders_in
-from evaluation.base.table_reader.names import looks_like_name, names_in
+from evaluation.base.table_reader.names import BETWEEN_CHOICES, looks_like_name, names_in
 from evaluation.base.table_reader.rows import FURTHER_NAME, SHEET, Line
 from evaluation.base.table_reader.sheets import Cells
 
@@ -30,6 +30,8 @@ SILENT = frozenset({"number", "name", "phone", "birth_month", "sex", "identity"}
 PERSONAL = SILENT - {"number", "name"}  # cannot be shared by several names
 WRITTEN_ONCE = ("group", "level", "township", "constituency")  # in a text joined cells are blank but for the first
 LABEL_CELLS = 2  # a label and its value; a row with more is data
+NAMELESS = "value:nameless:"  # the question whom the rows without a name are about, and its answers
+NOBODY, NAME_ABOVE = "不针对任何人", "同上一行"
 Typed = Mapping[int, dict[str, str]]  # row → field → what a person typed in the preview
 
 
@@ -38,6 +40,7 @@ class Body:
 
     Without `people`, the column "name" holds something else, such as a code, and is taken as it is.
     A row without a name takes the `carried` fields that it lacks from the row above it.
+    Where rows `may_be_nameless`, it is about nobody instead, until the clerk gives it to the name above.
     """
 
     def __init__(
@@ -49,9 +52,12 @@ class Body:
         *,
         people: bool = True,
         carried: tuple[str, ...] = (),
+        may_be_nameless: bool = False,
         spellings: Spellings = NO_NAMES,
     ) -> None:
         self._carried, self._spellings = carried, spellings
+        self._may_be_nameless, self._nameless_rows = may_be_nameless, 0
+        self._name_above: object = None  # the whole cell, which may hold several names
         self._last: tuple[int, dict[str, object]] = (0, {})
         self._leaders: dict[int, dict[str, str]] = {}  # row → name → role
         self.lines: list[Line] = []
@@ -67,6 +73,7 @@ class Body:
                     self._skip(row, "note", texts)
                 else:
                     self._read(row, values, texts)
+        self._ask_about_nameless()
         self._give_roles()
         for field in WRITTEN_ONCE:
             self._fill_down(field)
@@ -117,7 +124,36 @@ class Body:
             if why != "header" and self._people and looks_like_name(text_of(name)) and ":" not in texts[0]:
                 self._findings.warn("row_skipped", row, self._name_word, value=" ".join(texts)[:40])
             return
-        self._add(row, self._continued(row, self._known(row, values)), values)
+        written = self._known(row, values)
+        if self._may_be_nameless:
+            written = self._given_to_name_above(row, written, is_blank=not squeezed(name))
+            self._name_above = self._typed.get(row, {}).get("name") or written.get("name")
+        else:
+            written = self._continued(row, written)
+        self._add(row, written, values)
+
+    def _given_to_name_above(self, row: int, written: dict[str, object], *, is_blank: bool) -> dict[str, object]:
+        """Continue the last row with a name if the clerk has said so, for this row or for all. Else offer that."""
+        named_row, named = self._last
+        typed = self._typed.get(row, {})
+        if written.get("name"):
+            self._last = row, {**written, **typed}
+        if not (is_blank and self._carried and named.get("name") and written.keys() - {"number"}):
+            return written
+        above = text_of(named["name"])
+        self._nameless_rows += "name" not in typed
+        if typed.get("name", above if self._findings.answers.get(NAMELESS) == NAME_ABOVE else None) == above:
+            self._findings.continued[row] = named_row
+            return {field: named[field] for field in self._carried if field in named and field not in typed} | written
+        if "name" not in typed:
+            self._findings.warn("row_nameless", row, self._name_word, field="name", suggested=above)
+        return written
+
+    def _ask_about_nameless(self) -> None:
+        """The question does not hold up the import, and stays so that its answer can be changed."""
+        if self._nameless_rows:
+            choices, shown = f"{NOBODY}\n{NAME_ABOVE}", self._findings.answers.get(NAMELESS, NOBODY)
+            self._findings.warn("rows_nameless", 0, self._name_word, question=NAMELESS, choices=choices, shown=shown)
 
     def _continued(self, row: int, written: dict[str, object]) -> dict[str, object]:
         if not self._carried:
@@ -153,6 +189,8 @@ class Body:
                 self.lines.append(line)
             elif "name" in typed or not set(written) - {"number"}:  # clearing the name drops the row
                 self._skip(row, "left_out" if "name" in typed else "no_name", _texts(values))
+            elif self._may_be_nameless:
+                self.lines.append(line)
             else:
                 about = {} if self._people or "姓名" in self._name_word else {"word": self._name_word}
                 self._findings.error("name_missing", row, self._name_word, field="name", **about)
@@ -161,6 +199,8 @@ class Body:
     def _names(self, cell: object) -> list[object]:
         if not squeezed(cell):
             return []
+        if isinstance(cell, str) and BETWEEN_CHOICES in cell:
+            return [name for choice in cell.split(BETWEEN_CHOICES) for name in self._names(choice)]
         if not self._people or not isinstance(cell, str) or self._spellings.find(cell):
             return [cell]
         return list(names_in(cell)) or [cell]
@@ -212,6 +252,8 @@ class Body:
             text = squeezed(values[at]) if at < len(values) else ""
             if text in DITTO or text == "同前":
                 known[field] = self.lines[-1].cells.get(field) if self.lines else None
+                if field == "name" and self._may_be_nameless:
+                    known[field] = self._name_above
                 if known[field] is None and field != "name" and field not in self._typed.get(row, {}):
                     self._findings.warn("ditto_alone", row, word, value=text, field=field)
             elif text and text not in NOTHING:

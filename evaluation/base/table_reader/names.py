@@ -45,6 +45,7 @@ _SURNAMES = frozenset(
     "国狄平计索宣晋相初门云容敬来扈晁芮都普阙浦戈伏鹿薄邸雍辜羊乌母裘亓修邰赫杭况那宿鲜印逯隆茹诸战慕危玉银亢嵇公哈湛宾戎勾茅利"
     "傅萧阎蓝湯陳張劉楊黃趙吳孫馬羅鄭謝許鄧韓馮葉蘇呂盧鍾譚陸"
 )
+BETWEEN_CHOICES = "┋"  # as 问卷星 writes several choices in one cell; it is in no name, not even a project's
 SHORTEST, USUAL, LONGEST = 2, 3, 4  # characters of a Han name
 
 

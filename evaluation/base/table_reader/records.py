@@ -277,6 +277,7 @@ class ListReader:
             self._typed,
             people=layout.people,
             carried=layout.carried,
+            may_be_nameless=layout.may_be_nameless,
             spellings=layout.spellings,
         )
         self.sources: dict[int, str] = {}  # row of a record → word of the `apart` column that it comes from
@@ -447,6 +448,8 @@ class ListReader:
 
     def _name(self, line: Line) -> str | None:
         text = text_of(line.cells["name"])
+        if not text:  # only a layout that allows it gets such a line
+            return ""
         untitled = re.sub(r"(?<=\S\S)\s*(?:同志|代表)$", "", text)
         if name := name_on_record(untitled, self.layout.spellings):
             return told_apart(name, line.row, self.findings, self.layout.namesakes)

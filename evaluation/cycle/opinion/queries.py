@@ -24,7 +24,7 @@ from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.queries import current_closing, rules_of
 from evaluation.cycle.plan.relations import cases_of, interested, is_no_subject, of, office, oneself, reviewer
 from evaluation.cycle.plan.states import IN_FORCE, Participation, PlanState, Stage
-from evaluation.cycle.plan.steps import with_step
+from evaluation.cycle.plan.steps import has_step, with_step
 from evaluation.cycle.plan.transitions import in_open_year
 
 ARCHIVED = (PlanState.SEALED, PlanState.FINISHED)
@@ -213,6 +213,12 @@ def built_on(rows: QuerySet[Opinion]) -> set[int]:
     near = Opinion.objects.filter(Q(pk__in=rows.values("pk")) | Q(topic__in=rows.values("topic")))
     cited = Opinion.objects.filter(pk__in=set(cited_among(near)))
     return set(rows.filter(Q(pk__in=cited) | Q(topic__in=cited.values("topic"))).values_list("pk", flat=True))
+
+
+def is_collecting(plan: Plan) -> bool:
+    """Return whether the collection about any deputy of the plan is open. Until then one about nobody can come in."""
+    collects = plan.state == PlanState.RUNNING and has_step(plan, Stage.OPINIONS)
+    return collects and not_closed(plan.assessments.filter(participation=Participation.ACTIVE)).exists()
 
 
 def closing_of(assessment: Assessment) -> CollectionClosing | None:

@@ -8,6 +8,7 @@ from documents.forms.kept_uploads import delete_expired_uploads
 from evaluation.administration.log.archiving import move_old_events
 from evaluation.base.core import jobs
 from evaluation.base.core.models import Job, Notice
+from evaluation.base.roster.actions.table_imports import delete_expired_previews
 from evaluation.base.roster.models import Congress
 from evaluation.cycle.archive.filing.register import prune_papers
 from evaluation.cycle.plan.models import Plan
@@ -44,6 +45,7 @@ def prune(_work: Work) -> None:
 def delete_what_is_over() -> None:
     now = timezone.now()
     delete_expired_uploads()
+    delete_expired_previews()
     forget_senders()
     forget_phone_numbers()
     delete_old_lists()  # first, because the job rows deleted below name these files

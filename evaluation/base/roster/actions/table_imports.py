@@ -33,7 +33,7 @@ def keep_upload(
     """Keep a table until it is confirmed. The person's earlier one of this kind and those a day old are removed."""
     by, waiting = importer.by, TableImport.objects.filter(saved_at=None)
     waiting.filter(by=by, kind=importer.kind, target=importer.target).delete()
-    waiting.filter(made_at__lt=timezone.now() - RETENTION).delete()
+    delete_expired_previews()
     return TableImport.objects.create(
         congress_id=by.congress_id,
         by=by,
@@ -43,6 +43,11 @@ def keep_upload(
         data=data,
         answers={REPLACES: str(replaces.pk)} if replaces else {},
     )
+
+
+def delete_expired_previews() -> None:
+    """Delete the tables that nobody has confirmed within a day, with their files."""
+    TableImport.objects.filter(saved_at=None, made_at__lt=timezone.now() - RETENTION).delete()
 
 
 def remember(congress_id: int, memory: str, answers: Mapping[str, str], undone: Collection[str] = ()) -> None:

@@ -106,6 +106,10 @@ class Importer(BaseImporter):
     def layout(self) -> Layout:
         """The columns."""
 
+    def receiver_of(self, data: bytes) -> tuple[Importer, bytes]:
+        """Return the importer that previews an upload, and what is stored of the file. Raises UnreadableTable."""
+        return self, data
+
     def target_of(self, reading: Reading) -> str:  # noqa: ARG002 - for subclasses
         """Return the target that an unchecked upload is meant for, which need not be that of the page."""
         return self.target

@@ -38,6 +38,7 @@ IMPORT_ID = re.compile(r"[0-9]{1,18}")
 
 def receive_table(importer: Importer, file_name: str, data: bytes, replaces: TableImport | None = None) -> HttpResponse:
     """Answer an upload with its preview. Raises UnreadableTable."""
+    importer, data = importer.receiver_of(data)
     reading = importer.read(data, checked=False)
     if (target := importer.target_of(reading)) != importer.target:
         importer = type(importer)(importer.by, target)

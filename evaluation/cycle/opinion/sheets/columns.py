@@ -1,25 +1,25 @@
 """The columns of a list of opinions as a clerk keeps it in Excel."""
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import date
 
 from evaluation.base.table_reader.cells import NOTHING, squeezed
 from evaluation.base.table_reader.common_columns import DAY, DEPUTY
-from evaluation.base.table_reader.findings import Severity
 from evaluation.base.table_reader.layouts import Column, Layout, read_text, read_yes
-from evaluation.base.table_reader.records import ListReader, Reading, Record, read_records
+from evaluation.base.table_reader.records import ListReader, Reading, Record
+from evaluation.base.table_reader.rows import FURTHER_CELL, FURTHER_NAME
 from evaluation.cycle.opinion.actions.importing import OpinionRow
-from evaluation.cycle.opinion.rules import says_nothing
+from evaluation.cycle.opinion.rules import LONGEST_TITLE, says_nothing
 from evaluation.cycle.opinion.states import NATURE_WORDS, Channel, Nature
-from evaluation.cycle.opinion.topics.proposing import topic_list
 
 PROBLEMS = (
     r"(?:存在|主要|反映)的?(?:主要)?(?:问题|不足)(?:[和与及]不足)?|不足(?:之处)?|批评意见|"
     r"(?:问题[和与及或]?|批评|主要|工作|具体|改进)?建议"
 )
 PRAISE = r"肯定|表扬|(?:主要)?(?:成绩|优点)$"
+_UNTICKED = frozenset({"", "□", "☐", *NOTHING})  # such a cell is no 否
 CHANNELS = {
     "走访": Channel.VISIT,
     "入户走访": Channel.VISIT,
@@ -50,21 +50,47 @@ def channel_words(channels: Collection[str]) -> list[str]:
     return [word for word in OPINIONS.by_key["channel"].choices if CHANNELS[word] in channels]
 
 
-def _mark_problems(reader: ListReader) -> None:
-    """What stands under 存在问题 or 建议 is a problem, and what stands under 肯定意见 is praise."""
+def is_nobody(name: str) -> bool:
+    """Return whether these words, in a name's place, say that the opinion is about no deputy."""
+    return not name or name.startswith("不针对")
+
+
+def complete_opinions(reader: ListReader) -> None:
+    """Give each record its `nature`, and the name "" if it is about nobody."""
     for record in reader.records:
-        word = reader.sources.get(record.row) or reader.header.word("text")
-        if re.fullmatch(PROBLEMS, word) and "is_problem" not in reader.line_of(record).cells:
-            record.values["is_problem"] = True
-        elif re.match(PRAISE, word) and f"cell:{record.row}:is_problem" not in reader.answers:
-            record.values["is_problem"] = False
-            reader.line_of(record).cells.update(is_problem="否", is_praise="是")
+        if is_nobody(squeezed(reader.line_of(record).cells["name"])):
+            record.values["name"] = ""
+        _read_kind(reader, record)
+
+
+def _read_kind(reader: ListReader, record: Record) -> None:
+    """What stands under 存在问题 or 建议 is a problem, and what stands under 肯定意见 is praise.
+
+    `nature` stays empty for a problem of which the list does not say whose it is.
+    """
+    cells, heading = reader.line_of(record).cells, reader.sources.get(record.row) or reader.header.word("text")
+    if re.fullmatch(PROBLEMS, heading) and "is_problem" not in cells:
+        record.values["is_problem"] = True
+    elif re.match(PRAISE, heading) and f"cell:{record.row}:is_problem" not in reader.answers:
+        record.values["is_problem"], cells["is_problem"] = False, "表扬"
+    written = squeezed(cells.get("is_problem"))
+    written = reader.answer("is_problem", written) or written
+    nature = NATURE_WORDS.get(written, "")
+    if nature == Nature.PROBLEM and "履职" not in written:
+        nature = ""
+    elif not nature and record.values["is_problem"] is False and written not in _UNTICKED:
+        nature = Nature.OTHER.value
+    record.values["nature"] = nature
 
 
 OPINIONS = Layout(
     "opinions",
     (
-        DEPUTY,
+        replace(
+            DEPUTY,
+            like=rf"{DEPUTY.like}|哪位代表|^涉及的?代表$",
+            in_words=lambda written: written if is_nobody(written) else "",
+        ),
         Column(
             "channel",
             ("方式", "渠道", "征求方式", "征求意见的渠道"),
@@ -72,7 +98,7 @@ OPINIONS = Layout(
             read=_channel,
             needed=True,
             for_all=True,
-            choices=("走访", "座谈", "联络站", "电话"),
+            choices=("走访", "座谈", "联络站", "电话", "问卷"),
         ),
         DAY,
         Column(
@@ -83,50 +109,35 @@ OPINIONS = Layout(
             apart=True,
             needed=True,
         ),
-        Column("place", ("地点",), like=r"地点$", empty="", longest=80),
+        Column("place", ("地点",), like=r"地点$|^(?:所在)?(?:村|社区|村社区|村居)$", empty="", longest=80),
         Column(
             "is_problem",
             ("问题", "是否问题", "反映问题", "属于反映问题"),
             like=r"^是否.*问题$|^(?:意见的?)?性质$",
             read=_is_problem,
             empty=False,
-            choices=("是", "否"),
+            choices=("是", "否", "履职问题", "公共事项", "表扬"),
+            in_words=lambda written: written if written in NATURE_WORDS else "",
             suspect=lambda text: read_yes(text) and not squeezed(text).isdecimal(),
         ),
+        Column("topic", ("主题", "意见主题", "话题"), empty="", longest=LONGEST_TITLE),
     ),
+    may_be_nameless=True,
     content="text",
     says_nothing=says_nothing,
     carried=("name", "channel", "day", "place"),
-    complete=_mark_problems,
+    complete=complete_opinions,
 )
 # a sheet lists what it cannot take for a nature, so it can also try a column that may hold topics
 NATURE = replace(OPINIONS.by_key["is_problem"], words=("类别", "意见类别", "类型", "意见类型", "分类"))
-TEXTS_ALONE = Layout("opinions", (replace(OPINIONS.by_key["text"], apart=False),), people=False)
-
-
-def _says_no(reading: Reading, record: Record) -> bool:
-    """A missing column or an empty cell is no 否."""
-    written = squeezed(reading.cell(f"cell:{record.row}:is_problem"))
-    return record.values["is_problem"] is False and written not in {"", "□", "☐", *NOTHING}
-
-
-def _says_praise(reading: Reading, record: Record) -> bool:
-    written = squeezed(reading.cell(f"cell:{record.row}:is_problem"))
-    return NATURE_WORDS.get(written) == Nature.PRAISE or bool(reading.cell(f"cell:{record.row}:is_praise"))
 
 
 def rows_of(reading: Reading) -> list[OpinionRow]:
-    return [
-        replace(
-            row_of(record),
-            is_no_problem=_says_no(reading, record),
-            is_praise=_says_praise(reading, record),
-        )
-        for record in reading.records
-    ]
+    """Return a row for each record. Those from one cell with several names have the same `cell`."""
+    return [_row_of(record) for record in reading.records]
 
 
-def row_of(record: Record) -> OpinionRow:
+def _row_of(record: Record) -> OpinionRow:
     values = record.values
     return OpinionRow(
         row=record.row,
@@ -136,24 +147,7 @@ def row_of(record: Record) -> OpinionRow:
         text=str(values["text"] or ""),
         place=str(values["place"] or ""),
         is_problem=bool(values["is_problem"]),
+        nature=str(values["nature"]),
+        topic=str(values["topic"] or ""),
+        cell=(record.row % FURTHER_NAME, record.row // FURTHER_CELL),
     )
-
-
-def read_with_topics(data: bytes, answers: Mapping[str, str] | None = None) -> Reading:
-    """The list as the import reads it, each record with the title of its `topic`, or None. Raises UnreadableFile.
-
-    Of a table that lacks other columns the texts are read. If it names no deputy, that is no error here.
-    """
-    reading = read_records(data, OPINIONS, answers)
-    if not reading.records and (texts := read_records(data, TEXTS_ALONE)).records:
-        unknown = {column.field: column.empty for column in OPINIONS.columns}
-        reading.records.extend(Record(record.row, unknown | record.values) for record in texts.records)
-        reading.findings.all[:] = [
-            replace(finding, severity=Severity.WARNING) if finding.code == "columns_missing" else finding
-            for finding in reading.findings.all
-        ]
-    for record in reading.records:
-        topic = topic_list().topic_of(str(record.values["text"] or ""))
-        topic = topic.without_problem() if topic and _says_no(reading, record) else topic
-        record.values["topic"] = topic.title if topic else None
-    return reading

@@ -63,15 +63,15 @@ def test_the_choice_of_a_form_names_suggestions():
 @pytest.mark.parametrize(
     ("head", "cells", "kind"),
     [
-        ("意见,意见性质", "多办讲座,建议", (True, False, False)),
-        ("意见,意见性质", "热心,表扬", (False, True, True)),
-        ("意见,性质", "雨水多,一般意见", (False, True, False)),
-        ("意见,意见性质", "多办讲座,", (False, False, False)),
-        ("建议", "多办讲座", (True, False, False)),
-        ("意见和建议", "热心", (False, False, False)),
+        ("意见,意见性质", "多办讲座,建议", (True, "")),
+        ("意见,意见性质", "热心,表扬", (False, "praise")),
+        ("意见,性质", "雨水多,一般意见", (False, "other")),
+        ("意见,意见性质", "多办讲座,", (False, "")),
+        ("建议", "多办讲座", (True, "")),
+        ("意见和建议", "热心", (False, "")),
     ],
 )
 def test_a_list_is_believed_about_the_kind(head, cells, kind):
     reading = read_records(f"代表,方式,日期,{head}\n唐小溪,走访,2026-11-08,{cells}\n".encode(), OPINIONS)
-    assert [(row.is_problem, row.is_no_problem, row.is_praise) for row in rows_of(reading)] == [kind]
+    assert [(row.is_problem, row.nature) for row in rows_of(reading)] == [kind]
     assert not reading.errors

@@ -28,6 +28,7 @@ ANSWERS = ("以台账为准", "另一次活动", "未邀请", "主任会议或�
 OVERWRITE_NOTHING = {
     "replies": "each row is a new reply",
     "paper_replies": "as replies",
+    "survey": "it only adds the answers that are new",
     "tally": "it only fills in a form",
     "ledger": "it is only tried",
     "group-ledger": "it is only tried",

@@ -40,6 +40,7 @@ NOT_REPLACING = {
     "roster": "it is compared with the lists",
     "replies": "they are sent as they are saved",
     "paper_replies": "as replies",
+    "survey": "a later export only adds its new answers",
     "tally": "it only fills in a form",
     "ledger": "it is only tried",
     "group-ledger": "it is only tried",

@@ -53,7 +53,7 @@ def test_all_faults_of_a_row_come_at_once_with_what_would_be_right(read, people)
     assert "小组" not in reasons["name"]
     assert "走访" in reasons["channel"]
     [question] = ImportPage(reading, {}, {}).value_questions
-    assert [word for word, _label in question.choices] == ["走访", "座谈"]
+    assert [word for word, _label in question.choices] == ["走访", "座谈", "问卷"]
 
 
 def test_missing_columns_are_asked_for_once_and_the_rows_are_accounted_for(read):

@@ -49,6 +49,8 @@ class FeedbackLetter(OfDeputy, Deadlines):
     votes: tuple[tuple[str, int], ...] = ()  # by grade, then 弃权 and 无效; empty for any other ballot
     praise: tuple[str, ...] = ()
     general: tuple[str, ...] = ()  # released opinions that are neither praise nor among `problems`
+    public: tuple[str, ...] = ()  # the public matters that were raised with the subject, as they were passed on
+    handed_to: tuple[str, ...] = ()  # for each of `public`, the unit that has it; "" until it is handed over
     corrections: str = ""  # the part of `recorded` that is about them
     is_due_by_its_day: bool = False  # dating it moves `measures_due`, which outdates no undated print
     plan_days: int = 0  # stated in place of `plan_due` while the day from which they run is unknown
@@ -60,9 +62,9 @@ class FeedbackLetter(OfDeputy, Deadlines):
     has_own_end: bool = False
 
     def without_progress(self) -> FeedbackLetter:
-        """The office may read, word or withdraw an opinion after the letter went out."""
+        """The office may read, word or withdraw an opinion, or hand a matter over, after the letter went out."""
         problems, remarks = self.as_raised or (self.problems, self.remarks)
-        said: dict[str, Any] = {"problems": problems, "remarks": remarks, **dict(self.as_handed_over)}
+        said: dict[str, Any] = {"problems": problems, "remarks": remarks, **dict(self.as_handed_over), "handed_to": ()}
         days: dict[str, Any] = {"plan_due": None, "finish_by": None} if self.is_due_by_its_day else {}
         return replace(self, withheld=0, unread=0, **said, **days)
 
@@ -73,7 +75,13 @@ class FeedbackLetter(OfDeputy, Deadlines):
 
     @property
     def heard(self) -> Annotated[bool, P("有意见", "there are comments to pass on to the deputy")]:
-        return bool(self.comments or self.problems or self.general or set(self.remarks) - set(self.praise))
+        return bool(
+            self.comments or self.problems or self.public or self.general or set(self.remarks) - set(self.praise)
+        )
+
+    @property
+    def public_matters(self) -> Annotated[tuple[str, ...], P("公共事项", "public matters raised, one entry each")]:
+        return feedback.public_matters(self)
 
     @property
     def comment_parts(self) -> Annotated[tuple[PartRow, ...], P("评议意见各段", "the evaluation, with its headings")]:

@@ -13,6 +13,7 @@ from documents.statements import proceedings, summary
 from documents.statements.count import BoxCount, Count, WholeCount
 from documents.statements.feedback import comments_listed
 from documents.statements.parts import PartRow, paragraphs
+from documents.statements.raised import kind_words
 from documents.statements.result import the_rule, votes_required
 from documents.statements.run_offs import RunOff, run_off
 from documents.statements.speeches import SpeechRow, last_item, leaders_turn, paragraphs_of
@@ -207,6 +208,12 @@ class CommentRow:
     text: Annotated[str, P("意见建议", "spoken or written comment")]
     source: Annotated[str, P("来源", "source (会上提问, 会上评议, 测评票)")]
     problem: Annotated[bool, P("反映问题", "the opinion raises a problem")] = False
+    public: bool = False
+    praise: bool = False
+
+    @property
+    def kind(self) -> Annotated[str, P("意见类别", "its kind (履职问题, 公共事项, 一般意见, 表扬)")]:
+        return kind_words(is_problem=self.problem, is_public=self.public, is_praise=self.praise)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

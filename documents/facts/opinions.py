@@ -6,6 +6,7 @@ from typing import Annotated
 
 from documents.facts.base import OfDeputy, OfRound
 from documents.placeholder import P
+from documents.statements.raised import kind_words
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -25,6 +26,12 @@ class TopicRow:
     count: Annotated[int, P("件数", "times raised")]
     channels: Annotated[str, P("来源", "channels (走访2、座谈会1)")] = ""
     problem: Annotated[bool, P("反映问题", "the opinion raises a problem")] = False
+    public: bool = False
+    praise: bool = False
+
+    @property
+    def kind(self) -> Annotated[str, P("意见类别", "its kind (履职问题, 公共事项, 一般意见, 表扬)")]:
+        return kind_words(is_problem=self.problem, is_public=self.public, is_praise=self.praise)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -17,6 +17,7 @@ from documents.statements.own_steps import StepAccount
 from documents.statements.parts import PartRow
 from documents.statements.problems import ProblemCounts, problems_accounted
 from documents.statements.proceedings import meetings_held
+from documents.statements.raised import NO_MATTERS, NOTHING_RAISED, ByKind, MattersHandled, public_opinions
 from documents.statements.result import the_rule
 from documents.statements.speeches import SpeechRow
 from documents.statements.substance import NO_DUTY, DutyTotals
@@ -239,6 +240,7 @@ class PresidiumReport(OfYear):
     merged: Annotated[int, P("并入其他事项数", "problems that are part of another item")] = 0
     not_taken_up: Annotated[int, P("未列入整改数", "problems not taken up")] = 0
     undecided: Annotated[int, P("未记录处理意见数", "problems for which no decision is on record")] = 0
+    referred_problems: Annotated[int, P("转交问题数", "problems referred to another body")] = 0
     reasons: Annotated[str, P("未列入整改", "the problems not taken up, and why; may be empty")] = ""
     table_note: Annotated[str, P("附表说明", "which problems in the table need no sign-off; may be empty")] = ""
     joined: tuple[JoinedMeeting, ...] = ()
@@ -264,6 +266,7 @@ class PresidiumReport(OfYear):
     complaints: int = 0
     carried_opinions: int = 0  # how many of the opinions were collected in an earlier year
     about_absent: int = 0  # how many of the opinions are about subjects who left the list
+    about_nobody: int = 0
     voiced: int = 0  # the number of remarks at meetings and comments on ballots
     on_ballots: int = 0  # how many of `voiced` were on ballots
     referred: int = 0  # how many of the opinions were referred to another body
@@ -272,6 +275,8 @@ class PresidiumReport(OfYear):
     problems_raised: int = 0  # the number of problems among the opinions, remarks and comments
     problems_referred: int = 0
     problems_set_aside: int = 0  # problems that were set aside after a letter had passed them on
+    kinds_raised: ByKind = NOTHING_RAISED
+    matters: MattersHandled = NO_MATTERS
     told_on: date | None = None  # if everybody was told on one day
     chosen: tuple[str, ...] = ()  # the chosen projects, once the choice is public
     planned: int = 0  # subjects who drew up measures in this year
@@ -338,7 +343,7 @@ class PresidiumReport(OfYear):
     def lists_problem_counts(
         self,
     ) -> Annotated[bool, P("列问题数", "the table gives the number of each one's problems")]:
-        return bool(self.problems) and (self.has_list or not self.is_of_a_hearing)
+        return self.problems > self.referred_problems and (self.has_list or not self.is_of_a_hearing)
 
     @property
     def has_outcomes(self) -> Annotated[bool, P("有办理情况", "the list of problems says what became of them")]:
@@ -372,6 +377,9 @@ class PresidiumReport(OfYear):
             merged=0,
             not_taken_up=0,
             undecided=0,
+            referred_problems=0,
+            matters=NO_MATTERS,
+            kinds_raised=self.kinds_raised.without_progress(),
             still_open=(),
             reasons="",
             none_raised=False,
@@ -427,7 +435,7 @@ class PresidiumReport(OfYear):
 
     @property
     def open_count(self) -> Annotated[int, P("未办结数", "problems still open")]:
-        return self.problems - self.closed - self.ended - self.disputed - self.not_taken_up
+        return self.problems - self.closed - self.ended - self.disputed - self.not_taken_up - self.referred_problems
 
     @property
     def in_hand(self) -> Annotated[int, P("在办数", "open problems that were not carried over")]:
@@ -441,10 +449,10 @@ class PresidiumReport(OfYear):
         counts = ProblemCounts(
             solved=self.closed, still_open=self.in_hand, **{name: getattr(self, name) for name in names}
         )
-        if self.measured == self.problems:  # all problems are open with a measure, which takes one sentence
+        if self.measured == self.problems - self.referred_problems:  # all have a measure, which takes one sentence
             counts = ProblemCounts(measured=self.measured)
         return problems_accounted(
-            counts,
+            replace(counts, referred=self.referred_problems),
             kinds=self.kinds,
             still_open=self.still_open,
             has_list=self.has_list,
@@ -454,6 +462,10 @@ class PresidiumReport(OfYear):
             reopened=self.reopened,
             overdue=self.overdue,
         )
+
+    @property
+    def public_account(self) -> Annotated[str, P("公共事项情况", "public matters and their handling; may be empty")]:
+        return public_opinions(self)
 
     @property
     def all_reviewed(self) -> Annotated[bool, P("全部审核", "every duty report was accepted")]:

@@ -166,7 +166,7 @@ def _reports_and_opinions() -> tuple[Paper, ...]:
             period="2026年10月8日至25日",
             channels=(ChannelRow(channel="走访", count=3), ChannelRow(channel="座谈会", count=4)),
             topics=(
-                TopicRow(title="对供水问题反映及时，办得有结果", count=4, channels="走访1、座谈会3"),
+                TopicRow(title="对供水问题反映及时，办得有结果", count=4, channels="走访1、座谈会3", praise=True),
                 TopicRow(title="到边远村走访偏少", count=3, channels="走访2、座谈会1", problem=True),
             ),
             **ONE,

@@ -51,7 +51,7 @@ SPOKEN = (
 COMMENTS = (
     CommentRow(name="周启明", text="供水一体化还有几个村没有通水？", source="会上提问"),
     CommentRow(name="周启明", text="到边远村走访偏少。", source="会上评议", problem=True),
-    CommentRow(name="沈望舒", text="关心乡村学校，希望继续保持。", source="测评票"),
+    CommentRow(name="沈望舒", text="关心乡村学校，希望继续保持。", source="测评票", praise=True),
 )
 
 

@@ -114,7 +114,7 @@ TEXT = """一、加强学习，不断提高履职能力
 四、今后打算
 坚持每月到一个村组走访一次，对提出的每一件建议跟踪到底，向选民讲清楚办到哪一步。"""
 TOPICS = (
-    TopicRow(title="路灯和排水的事反映及时，办得实在", count=4, channels="走访1、座谈会3"),
+    TopicRow(title="路灯和排水的事反映及时，办得实在", count=4, channels="走访1、座谈会3", praise=True),
     TopicRow(title="到偏远村组走访偏少", count=3, channels="走访2、座谈会1", problem=True),
 )
 HEARD = ("村口的路灯修好了，晚上走路放心。", "希望代表多到三组、四组走走。")

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection
 from datetime import date
+from itertools import zip_longest
 from typing import TYPE_CHECKING, assert_never
 
 from documents.statements.count import day_words
@@ -91,14 +92,44 @@ def your_votes(letter: FeedbackLetter) -> str:
 
 def opinions(letter: FeedbackLetter) -> tuple[PartRow, ...]:
     """What voters said. It follows the result and, if there is one, the evaluation in words."""
-    who = "选民" * letter.round.by_voters
-    others = dict.fromkeys((*letter.general, *(said for said in letter.remarks if said not in letter.praise)))
+    who, public = "选民" * letter.round.by_voters, _listed(public_matters(letter))
     parts = (
         (f"{who}肯定的方面", _listed(letter.praise)),
-        (f"{who}提出的问题和建议", _listed(letter.problems)),
-        (f"{who}提出的其他意见", _listed(tuple(others))),
+        (_heading_of_problems(letter), _listed(letter.problems)),
+        (f"{who}向{letter.round.words.you}反映的公共事项", public and f"{public}\n以上公共事项，请予关注。"),
+        (f"{who}提出的其他意见", _listed(_other_opinions(letter))),
     )
     return numbered(parts, after=(letter.number == 1 and not letter.unrated) + bool(letter.comments), are_quoted=True)
+
+
+def _heading_of_problems(letter: FeedbackLetter) -> str:
+    """Return the heading of the subject's own problems. Beside public matters it says that they are their own."""
+    who, words = "选民" * letter.round.by_voters, letter.round.words
+    return f"{who}对{words.you}{words.duty}的意见" if letter.public else f"{who}提出的问题和建议"
+
+
+def _other_opinions(letter: FeedbackLetter) -> tuple[str, ...]:
+    written = (said for said in letter.remarks if said not in {*letter.praise, *letter.public})
+    return tuple(dict.fromkeys((*letter.general, *written)))
+
+
+def public_matters(letter: FeedbackLetter) -> tuple[str, ...]:
+    """Return each public matter that was raised with the subject, with its unit once it is handed over."""
+    return tuple(
+        f"{said.rstrip('。；;')}（已交{unit}办理）" if unit else said
+        for said, unit in zip_longest(letter.public, letter.handed_to, fillvalue="")
+    )
+
+
+def _to_act_on(letter: FeedbackLetter) -> str:
+    """Return the words that point at what the subject is to act on, or "". A public matter is never among it."""
+    if not letter.public:
+        return "上述意见" * letter.heard
+    if letter.problems:
+        headings = (heading for part in opinions(letter) for heading in part.heading)
+        own = next(heading for heading in headings if heading.endswith(_heading_of_problems(letter)))
+        return f"第{own.partition('、')[0]}项意见"
+    return "上述公共事项以外的意见" if letter.comments or _other_opinions(letter) else ""
 
 
 def with_wordings(title: str, wordings: Collection[str]) -> str:
@@ -175,9 +206,10 @@ def other_comments(letter: FeedbackLetter) -> str:
 def request(letter: FeedbackLetter) -> str:
     """What the subject is to do. A project that is not begun has nothing to improve."""
     shared, you = letter.round, letter.round.words.you
+    said = _to_act_on(letter)
     if shared.decides:
-        return f"请{you}认真研究上述意见。" if letter.heard else ""
-    lead = "对照上述意见，" if letter.heard else ""
+        return said and f"请{you}认真研究{said}。"
+    lead = said and f"对照{said}，"
     if letter.plan_due:
         due = f"收到本意见书之日起{letter.plan_days}日内" if letter.plan_days else f"{day_words(letter.plan_due)}前"
         finish = f"，{_finish_asked(letter, letter.finish_by)}" if letter.finish_by and letter.has_own_end else ""
@@ -187,7 +219,7 @@ def request(letter: FeedbackLetter) -> str:
     if letter.is_poor:
         return f"请{you}{lead}认真查找不足，切实整改。"
     improve = f"，在今后的{shared.words.duty}中加以改进" if letter.problems else ""
-    return f"请{you}认真研究上述意见{improve}。" if letter.heard else ""
+    return said and f"请{you}认真研究{said}{improve}。"
 
 
 def _finish_asked(letter: FeedbackLetter, day: date) -> str:

@@ -7,6 +7,7 @@ from operator import attrgetter
 from typing import TYPE_CHECKING
 
 from documents.statements.count import day_words
+from documents.statements.feedback import REFERRED
 
 if TYPE_CHECKING:
     from documents.facts import RectifyReport, Round
@@ -29,6 +30,7 @@ class ProblemCounts:
     ended: int = 0
     undecided: int = 0
     still_open: int = 0
+    referred: int = 0  # to another body; only totals have these, because a subject's own figures would tell of them
     measured: int = 0  # open, and told apart only where all have their measure in a plan that asks no more
 
     @property
@@ -66,16 +68,22 @@ def problems_accounted(
     """
     if not counts.raised:
         return ""
-    if counts.undecided == counts.raised:
-        return f"评议中共提出问题{counts.raised}项{'，尚未明确处理意见' if has_list else ''}。"
+    if counts.referred == counts.raised:
+        return f"评议中共提出问题{counts.raised}项，{'均' * (counts.raised > 1)}已{REFERRED}。"
+    listed = counts.raised - counts.referred
+    referred = f"，其中{counts.referred}项{REFERRED}" * bool(counts.referred)
+    rest = f"其余{listed}项" * bool(counts.referred)
+    if counts.undecided == listed:
+        return f"评议中共提出问题{counts.raised}项{referred}{f'，{rest}尚未明确处理意见' * has_list}。"
     whole = f"上述问题归为{kinds}类，共{counts.raised}项" if kinds else f"共梳理问题{counts.raised}项"
     whole += f"（含往年转入{brought}项）" * bool(brought)
-    if counts.measured == counts.raised:
-        own = f"，其中自查{self_found}项" if self_found else ""
-        each, due = "均" * (counts.raised > 1), f"计划于{day_words(measures_due)}前完成" if measures_due else "正在落实"
+    if counts.measured == listed:
+        own = f"，{'其中' * (not referred)}自查{self_found}项" if self_found else ""
+        rest = f"列入整改的{listed}项" if rest and own else rest
+        each, due = "均" * (listed > 1), f"计划于{day_words(measures_due)}前完成" if measures_due else "正在落实"
         if overdue:
-            due = f"{each}已逾期" if overdue == counts.raised else f"有{overdue}项已逾期，其余{due}"
-        return f"{whole}{own}，{each}已制定整改措施，{due}。{_resumed(reopened)}"
+            due = f"{each}已逾期" if overdue == listed else f"有{overdue}项已逾期，其余{due}"
+        return f"{whole}{referred}{own}，{rest}{each}已制定整改措施，{due}。{_resumed(reopened)}"
     upheld = f"（其中{ITEM_UPHELD}{counts.upheld}项）" if counts.upheld else ""
     names = "、".join(map(_open_with, still_open))
     others = (
@@ -83,6 +91,7 @@ def problems_accounted(
         ("已制定整改措施", counts.measured, ""),
         ("销号后群众有异议", counts.disputed, upheld),
         ("未列入整改", counts.not_taken_up, ""),
+        (REFERRED, counts.referred, ""),
         ("转入以后年度", counts.carried, ""),
         ("终止整改", counts.ended, ""),
         ("尚未明确处理意见", counts.undecided, ""),

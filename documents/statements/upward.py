@@ -24,6 +24,7 @@ from documents.statements.proceedings import (
     voting_on,
     without_group,
 )
+from documents.statements.raised import part_on_opinions
 from documents.statements.result import AS_CORRECTED, announced, the_rule, who_tells
 from documents.statements.speeches import paragraphs_of
 from documents.statements.substance import duty_done, examples, main_opinions, reported_on
@@ -66,7 +67,7 @@ def parts(report: PresidiumReport, *, with_head_counts: bool = False) -> tuple[P
     )
     # The text may say how many kinds “the problems above” are only if it is the generated draft and names them all.
     is_partial = "problems" in dict(report.typed_sections) or _named_problems(report) != report.main_problems
-    is_partial = is_partial or bool(report.substance.opinions)
+    is_partial = is_partial or bool(report.substance.opinions) or _names_topics(report)
     account = (replace(report, kinds=0) if is_partial else report).account
     account += ("已登记的问题见附件2。" if report.stated.problems else "详见附件2。") * bool(report.measures)
     coverage = _whole_year(report) + _term_coverage(report)
@@ -85,14 +86,24 @@ def parts(report: PresidiumReport, *, with_head_counts: bool = False) -> tuple[P
             (f"{words.noun}{words.duty}情况", _work_done(report)),
             results,
             ("取得的成效", report.text_of("effects")),
-            (
-                "主要问题和整改安排" if account and report.has_list else "主要问题",
-                paragraphs(report.text_of("problems"), _referred_or_set_aside(report) + account),
-            ),
+            _part_on_problems(report, account),
             ("往年问题整改情况", earlier_measures(report.earlier)),
             ("和".join(["结果运用"] * bool(use) + ["下一步打算"] * bool(steps)), paragraphs(use, steps)),
         )
     )
+
+
+def _part_on_problems(report: PresidiumReport, account: str) -> tuple[str, str]:
+    """Return the heading and text. Where public matters were raised, the part gives the two kinds apart."""
+    if report.kinds_raised.public.count:
+        return part_on_opinions(report, paragraphs(report.text_of("problems"), account))
+    heading = "主要问题和整改安排" if account and report.has_list else "主要问题"
+    return heading, paragraphs(report.text_of("problems"), _referred_or_set_aside(report) + account)
+
+
+def _names_topics(report: PresidiumReport) -> bool:
+    """Return whether the report names the subjects' own problems by their topics."""
+    return bool(report.kinds_raised.public.count and report.kinds_raised.conduct.topics)
 
 
 def _guests(report: PresidiumReport) -> str:
@@ -125,7 +136,9 @@ def use_of_results(report: PresidiumReport) -> str:
 
 
 def _referred_or_set_aside(report: PresidiumReport) -> str:
-    """Return the sentence on problems that were referred or set aside, and so are missing from the problem counts."""
+    """Return the sentence on problems that were referred or set aside, unless the account of problems says it all."""
+    if report.problems_referred <= report.referred_problems and not report.problems_set_aside:
+        return ""
     ends = referred_among(report.problems_referred, report.problems_set_aside)
     return ends and f"各方面提出的问题和建议共{report.problems_raised}条{ends}。"
 
@@ -269,7 +282,7 @@ def _in_the_year(report: PresidiumReport, day: date) -> str:
 
 def effects(report: PresidiumReport) -> str:
     """Return the section on effects (取得的成效), which is empty unless all problems were solved."""
-    return "评议中提出的问题，已全部整改到位。" * _all_solved(report)
+    return "评议中提出的问题，已全部整改到位。" * (_all_solved(report) and report.matters.is_finished)
 
 
 def _all_solved(report: PresidiumReport) -> bool:
@@ -287,7 +300,7 @@ def main_problems(report: PresidiumReport) -> str:
     """Return the main opinions where the office chose any, and else the first problems of its lists."""
     if report.substance.opinions:
         return "" if report.is_of_a_hearing else main_opinions(report.substance.opinions, during="评议中")
-    named = _named_problems(report)
+    named = () if _names_topics(report) else _named_problems(report)
     return f"查找出的问题主要有：{'；'.join(named)}{'等' * (named != report.main_problems)}。" if named else ""
 
 
@@ -304,6 +317,7 @@ def next_steps(report: PresidiumReport) -> str:
     steps += [f"跟踪{measured}项整改措施的落实"] * bool(measured)
     has_earlier = bool(report.earlier and report.earlier.counts.still_open)
     steps += ["继续督办尚未办结的整改事项"] * (is_open or has_earlier)
+    steps += ["跟踪公共事项的办理"] * (not report.matters.is_finished)
     if not steps and (report.poor or report.unnamed) and not report.round.decides:
         steps.append(f"用好{words.vote}结果，督促{words.party}改进{words.duty}")
     can_schedule = coverage and coverage.is_asked and coverage.knows_the_term and coverage.has_years_left
@@ -408,10 +422,12 @@ def _prepared(report: PresidiumReport) -> str:
         kinds = {"肯定性意见": report.praise, "问题和建议": report.complaints}
         if sorted_out := sum(kinds.values()):
             kinds["其他意见"] = report.opinions - sorted_out
-        among = "、".join(f"{kind}{count}条" for kind, count in kinds.items() if count)
+        is_told_later = bool(report.kinds_raised.public.count)  # a part of its own gives the kinds and the referrals
+        among = "、".join(f"{kind}{count}条" for kind, count in kinds.items() if count and not is_told_later)
         collected = f"收集{'选民' * (shared.by_voters and shared.about_deputies)}意见{report.opinions}条"
         said += f"通过{report.channels_used or shared.channels}{collected}{among and '，其中'}{among}。"
-        said += carried_opinions(report.carried_opinions) + referred_opinions(report.referred) + _about_whom(report)
+        said += carried_opinions(report.carried_opinions) + referred_opinions(report.referred) * (not is_told_later)
+        said += _about_whom(report)
     return said
 
 
@@ -420,6 +436,8 @@ def _about_whom(report: PresidiumReport) -> str:
     words, others = report.round.words, report.opinions - report.about_absent
     if not report.about_absent:
         return ""
+    if report.about_nobody:
+        return f"上述意见中，{report.about_absent}条涉及未参加本次{words.review}的{words.noun}。"
     whom = f"参加本次{words.review}的{words.noun}"
     if not others:
         return f"上述意见涉及未{whom}。"

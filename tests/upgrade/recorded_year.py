@@ -13,6 +13,7 @@ from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import User
 from evaluation.cycle.archive.models import KeptCopy, TypedSection
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.problems.sums import sums_by
 from evaluation.cycle.rectification.queries import open_items, overdue
 from evaluation.cycle.result.models import Result
@@ -20,15 +21,27 @@ from evaluation.cycle.result.raised.gathering import everything_raised
 from evaluation.outcomes.figures.county.account import account_of
 from tests.upgrade.unchanged import check_papers
 
+REFERRED = 3  # problems: one of each source. A sealed year goes on leaving them out.
+
 
 def check(recorded: dict) -> None:
     """Compare the kept papers, the to-dos, what was raised and ticked, the measures and the figures."""
     User.objects.update(must_change_password=False, password_changed_at=timezone.now())  # so that pages answer
     check_papers(recorded)
     plan = Plan.objects.get()
+    recorded = _with_referred(recorded, REFERRED if plan.state == PlanState.RUNNING else 0)
     parts = _todos() | _copies() | _what_was_said(plan) | _measures(plan) | _figures(plan)
     for name, facts in json.loads(json.dumps(parts, default=date.isoformat)).items():
         assert facts == recorded[name], f"{name} has changed: {_differences(recorded[name], facts)}"
+
+
+def _with_referred(recorded: dict, referred: int) -> dict:
+    """Return the record with so many referred problems counted as raised. The release left them out."""
+    raised = recorded["return"]["problems_raised"] + referred
+    return recorded | {
+        "problems": recorded["problems"] | {"referred": referred},
+        "return": recorded["return"] | {"problems_raised": raised},
+    }
 
 
 def _todos() -> dict:

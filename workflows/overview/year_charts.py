@@ -28,6 +28,7 @@ from evaluation.cycle.rectification import queries as rectification
 from evaluation.cycle.result import queries as results
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.presenters.result import chart_of
+from evaluation.cycle.result.raised_counts import each_opinion_once
 from workflows.overview.year import OVER, Year
 
 Chart = dict[str, Any]
@@ -65,9 +66,13 @@ class YearCharts:
 
     @cached_property
     def topics(self) -> Chart:
-        """Return the chart of the opinions' topics. It is empty for a deputy or a higher congress."""
-        tag_counts = self.opinions.order_by().values_list("tags").annotate(times=Count("pk"))
-        return topics_chart(Counter(tag for tags, times in tag_counts for tag in tags * times))
+        """Return the chart of the opinions' topics. It is empty for a deputy or a higher congress.
+
+        An opinion without a topic counts under its tags.
+        """
+        counted = self.opinions.order_by().values_list("label", "tags").annotate(times=each_opinion_once())
+        topics = (topic for label, tags, times in counted for topic in ([label] if label else tags) * times)
+        return topics_chart(Counter(topics))
 
     @cached_property
     def results(self) -> list[Result]:
@@ -168,7 +173,7 @@ class YearCharts:
     def rectification(self) -> Chart:
         """Return the chart of the problems raised, with a bar for each group. It is empty without rectification."""
         lists = rectification.lists_visible_to(self.reader).filter(with_step(Stage.RECTIFICATION), plan=self.plan)
-        rows = overview.of_groups(lists, self.plan.congress.name)
+        rows = overview.of_groups(self.reader, lists, self.plan.congress.name)
         counts, chart = total_of(row.counts for row in rows), overview.chart_of(rows, _("Group"))
         over, of = counts.solved, counts.solved + counts.still_open
         if counts.raised != of + counts.ended:

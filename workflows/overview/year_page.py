@@ -1,6 +1,5 @@
 """Draws a year's summary for the higher level on one A4 page, with four key figures and the year's charts."""
 
-from django.db.models import Sum
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
@@ -13,8 +12,9 @@ from documents.pictures.patterns import defs
 from documents.pictures.tally import MOST, draw_tally
 from evaluation.base.roster.office import organiser_of, staff_office_of
 from evaluation.cycle.archive.papers.year_results import ballots_in_all
+from evaluation.cycle.plan.queries import own_part
 from evaluation.cycle.result.models import Result
-from evaluation.cycle.result.raised_counts import number_counted
+from evaluation.cycle.result.raised_counts import number_in_all
 from workflows.overview.year_charts import YearCharts
 
 LEFT, RIGHT = 17, 193
@@ -50,8 +50,8 @@ class YearPage:
     def figures(self) -> list[Figure]:
         """Return four key figures. If a preferred figure is zero, a fallback takes its place."""
         counts = self.year.counts
-        counted = self.year.assessments.annotate(passed_on=number_counted())
-        opinions = counted.aggregate(opinions=Sum("passed_on", default=0))["opinions"] * self.year.inside
+        whole = () if own_part(self.year.reader) else [self.year.plan.pk]  # opinions about nobody are in no part
+        opinions = number_in_all(self.year.assessments, whole) if self.year.inside else 0
         rated = list(Result.objects.filter(assessment__in=self.year.assessments))
         voted = ballots_in_all(rated)["present"]
         is_one_vote = any(result.present == voted for result in rated)

@@ -13,7 +13,7 @@ from evaluation.base.core.free_text.personal_details import MASK, masked
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import released, released_about
-from evaluation.cycle.opinion.states import Channel
+from evaluation.cycle.opinion.states import Channel, OpinionState
 from evaluation.cycle.opinion.topics.proposing import topic_list
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.facts import CHANNEL_WORDS, about, reviewer_words, round_of
@@ -38,15 +38,18 @@ def channels_of(opinions: Iterable[Opinion]) -> str:
 
 
 def usual_topics_of(opinions: Iterable[Opinion]) -> tuple[str, ...]:
-    """The matters under which the office has grouped problems, the commonest first.
+    """Return the topics of these opinions that the public may read, the commonest first.
 
-    Only those of the usual list that are no reproach, because they are for the public.
+    Any topic of a public matter is fit. That of a subject's own problem must be a usual one that is no reproach.
     """
     matters = {topic.title for topic in topic_list().topics if topic.title.endswith("问题")}
-    problems = (opinion for opinion in opinions if opinion.is_problem and not opinion.is_waiting)
-    titles = (opinion.topic.title for opinion in problems if opinion.topic)
-    grouped = Counter(title for title in titles if title in matters)
-    return tuple(title.removesuffix("问题") for title, _times in grouped.most_common())
+    topics: Counter[str] = Counter()
+    for opinion in opinions:
+        title = opinion.label or (opinion.topic.title if opinion.topic else "")
+        is_fit = opinion.is_public or (opinion.is_problem and title in matters)
+        if title and is_fit and opinion.state == OpinionState.KEPT:
+            topics[title.removesuffix("问题")] += 1
+    return tuple(title for title, _times in topics.most_common())
 
 
 def opinion_form(assessment: Assessment) -> OpinionForm:

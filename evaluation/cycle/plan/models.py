@@ -64,6 +64,8 @@ class Plan(models.Model):
     left_off = models.TextField(blank=True)
     left_off_reason = models.CharField(max_length=200, blank=True)
     on_paper = models.JSONField(default=dict, db_default={})  # stage → the day (ISO) on which it was done on paper
+    # False for a year that was sealed while referred problems were left out of the figures: it counts as it did then.
+    counts_referred = models.BooleanField(default=True, db_default=True)
     finished_at = models.DateTimeField(null=True, blank=True)
     cancelled_reason = models.TextField(blank=True)
 

@@ -11,7 +11,7 @@ class RectificationConfig(AppConfig):
     def ready(self) -> None:
         from evaluation.cycle.rectification import links, open_points, responsible, reversals  # noqa: F401, PLC0415
         from evaluation.cycle.rectification.papers import office_words  # noqa: F401, PLC0415
-        from evaluation.cycle.rectification.problems import following  # noqa: PLC0415
+        from evaluation.cycle.rectification.problems import following, public  # noqa: F401, PLC0415
         from evaluation.cycle.rectification.sheets import unconfirmed  # noqa: F401, PLC0415
 
         event_logged.connect(following.on_source_event)

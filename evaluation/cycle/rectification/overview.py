@@ -36,6 +36,8 @@ from evaluation.cycle.rectification.queries import (
 
 YEARS = 5  # the latest with a plan; earlier ones are shown as long as they have an open item
 READERS = (Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER)
+# Other people read figures of so few deputies that a referral among them would point at somebody.
+KNOW_OF_REFERRALS = (Role.ORGANISER, Role.PRESIDIUM)
 PATTERNS = ("g1", "g0", "sand", "gx", "g4", "g2", "g5")
 
 
@@ -54,14 +56,18 @@ class Standing:
     repeated: int = 0  # carried over from another row of the same table
 
 
-def standings_by(lists: QuerySet[Assessment], path: str, *, label: str = "") -> dict[Any, Standing]:
+def standings_by(
+    lists: QuerySet[Assessment], path: str, *, label: str = "", with_referred: bool = True
+) -> dict[Any, Standing]:
     """By the value at `path` of these assessments. The number of queries does not depend on how many they are.
 
     `label` is the path of the value's name, if it is to have one. Named values keep the order of the assessments.
     """
     shown = standings(timezone.localdate())
     repeated = Q(came_from__in=Item.objects.filter(assessment__in=lists.order_by()).order_by())
-    sums = sums_by(lists, path, due=shown["due"], overdue=shown["overdue"], repeated=repeated)
+    sums = sums_by(
+        lists, path, with_referred=with_referred, due=shown["due"], overdue=shown["overdue"], repeated=repeated
+    )
     names = lists.values_list(path, label) if label else lists.order_by().values_list(path, Value(""))
     return {value: _standing(name or "", sums[value]) for value, name in names.distinct()}
 
@@ -81,18 +87,21 @@ def by_year(reader: Membership) -> list[Standing]:
     still_open = Item.objects.filter(standings(timezone.localdate())["open"], assessment__in=lists.order_by())
     years = {*still_open.order_by().values_list("assessment__plan__year", flat=True).distinct()}
     years |= {*lists.order_by("-plan__year").values_list("plan__year", flat=True).distinct()[:YEARS]}
-    rows = standings_by(lists.filter(plan__year__in=years), "plan__year")
+    rows = standings_by(
+        lists.filter(plan__year__in=years), "plan__year", with_referred=reader.role in KNOW_OF_REFERRALS
+    )
     return [_named(rows[year], year, year=year) for year in sorted(rows, reverse=True)]
 
 
-def of_groups(lists: QuerySet[Assessment], ungrouped: str) -> list[Standing]:
-    rows = standings_by(lists.order_by("group__order", "group"), "group", label="group__name")
+def of_groups(reader: Membership, lists: QuerySet[Assessment], ungrouped: str) -> list[Standing]:
+    ordered = lists.order_by("group__order", "group")
+    rows = standings_by(ordered, "group", label="group__name", with_referred=reader.role in KNOW_OF_REFERRALS)
     return [_named(row, row.label or ungrouped, group=pk or 0) for pk, row in rows.items()]
 
 
 def by_group(reader: Membership, year: int) -> list[Standing]:
     lists = lists_visible_to(reader).filter(plan__year=year).exclude(plan__state=PlanState.DRAFT)
-    return [_named(row, row.label, year=year, **row.asked) for row in of_groups(lists, _("Not in a group"))]
+    return [_named(row, row.label, year=year, **row.asked) for row in of_groups(reader, lists, _("Not in a group"))]
 
 
 def by_congress(congresses: Sequence[Congress], year: int) -> list[Standing]:
@@ -112,6 +121,7 @@ def chart_of(rows: Sequence[Standing], head: object) -> dict[str, Any]:
         (_("; carried over: %s"), total.carried - (total.raised - raised)),
         (_("; discontinued: %s"), total.ended),
         (_("; not taken up: %s"), total.not_taken_up),
+        (_("; referred: %s"), total.referred),
     )
     title += "".join(clause % count for clause, count in otherwise if count > 0)
     if total.undecided:
@@ -172,6 +182,7 @@ class StandingsTable(Table):
     overdue = ItemsColumn(gettext_lazy("Overdue"), "overdue")
     disputed = ItemsColumn(gettext_lazy("Disputed"), "disputed", accessor="counts__disputed")
     not_taken_up = NumberColumn(gettext_lazy("Not taken up"), accessor="counts__not_taken_up")
+    referred = NumberColumn(pgettext_lazy("opinion", "Referred"), accessor="counts__referred")
     undecided = NumberColumn(gettext_lazy("Undecided"), accessor="counts__undecided")
     otherwise = NumberColumn(gettext_lazy("Carried over or discontinued"))
 
@@ -199,4 +210,5 @@ def rectification_overview(request: MemberRequest) -> HttpResponse:
     context["earlier"] = open_earlier_problems(reader).count()
     context["put_off"] = problems_put_off(reader).count()
     context["drawn"] = chart_of(rows, _("Scope"))
-    return render_list(request, StandingsTable(rows), "rectification/overview.html", context)
+    table = StandingsTable(rows, exclude=() if any(row.counts.referred for row in rows) else ("referred",))
+    return render_list(request, table, "rectification/overview.html", context)

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 from documents.registry import Registry
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Mapping, Sequence
     from datetime import date, datetime
     from typing import Any
 
@@ -13,6 +13,7 @@ if TYPE_CHECKING:
 
     from evaluation.cycle.plan.models import Assessment, Plan
     from evaluation.cycle.result.models import Result
+    from evaluation.cycle.result.raised.gathering import Raised
     from evaluation.cycle.result.telling.deliveries import Deliveries
 
 # Whether a subject owes a plan of rectification. The arguments are the subject, a day, and whether the result is poor.
@@ -23,6 +24,9 @@ FACTS_TO_KEEP: Registry[Callable[[Result, int], dict[str, Any]]] = Registry()
 
 # The office's wording of what was raised about a subject, by the words that were raised.
 OFFICE_WORDINGS: Registry[Callable[[Assessment], Mapping[str, str]]] = Registry()
+
+# The unit to which each of these public entries about a subject was handed over, by the entry's key.
+UNITS_IN_CHARGE: Registry[Callable[[Assessment, Sequence[Raised]], Mapping[str, str]]] = Registry()
 
 # Whether one of these results of a plan was given out after this moment.
 GIVEN_OUT: Registry[Callable[[Plan, QuerySet[Result], datetime], bool]] = Registry()

@@ -4,12 +4,12 @@ Setting aside is how a duplicate or a test entry is taken out. What a letter has
 """
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import cache
 from typing import Any
 
-from django.db.models import Exists, Expression, F, Func, OuterRef, Q, QuerySet, Subquery, TextField, Value
+from django.db.models import Count, Exists, Expression, F, Func, OuterRef, Q, QuerySet, Subquery, Sum, TextField, Value
 from django.db.models.functions import SHA256, Cast, Coalesce, Concat, Left, NullIf
 
 from evaluation.base.core.tables import number_of
@@ -21,6 +21,8 @@ from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.result.letters import Told
 from evaluation.cycle.result.models import Handover, RemarkState, VoterRemark
 from evaluation.cycle.result.raised.gathering import Assessments, Raised, RaisedState, everything_raised, spoken
+
+_STANDS = ~Q(state__in=(OpinionState.SET_ASIDE, RemarkState.WITHHELD))
 
 
 def as_told(assessments: Assessments) -> dict[int, list[Raised]]:
@@ -63,12 +65,31 @@ def words_taken_back(assessments: Assessments) -> dict[int, set[str]]:
 @cache  # slow to build
 def number_counted() -> Expression:
     """Return, for `annotate` on assessments, how many entries about each are counted. It costs no query."""
-    counts = ~Q(state__in=(OpinionState.SET_ASIDE, RemarkState.WITHHELD))
+    return number_of(_counted_opinions(), "assessment") + _number_voiced()
+
+
+def _counted_opinions() -> QuerySet[Opinion]:
+    return Opinion.objects.filter(_STANDS | _is_told(_key("opinion")))
+
+
+def _number_voiced() -> Expression:
     in_the_hall = "agenda_item__assessment"
-    return (
-        number_of(Opinion.objects.filter(counts | _is_told(_key("opinion"))), "assessment")
-        + number_of(spoken().filter(counts | _is_told(_key("remark"), in_the_hall)), in_the_hall)
-        + number_of(_keyed_comments().filter(counts | _is_told(OuterRef("key"))), "assessment")
+    remarks = spoken().filter(_STANDS | _is_told(_key("remark"), in_the_hall))
+    comments = _keyed_comments().filter(_STANDS | _is_told(OuterRef("key")))
+    return number_of(remarks, in_the_hall) + number_of(comments, "assessment")
+
+
+def number_in_all(assessments: QuerySet[Assessment], plans: Sequence[int] = ()) -> int:
+    """Count the entries about these subjects, and the opinions about nobody in `plans`, each once. Two queries."""
+    opinions = _counted_opinions().filter(Q(assessment__in=assessments.order_by()) | Q(in_plan__in=plans))
+    voiced = assessments.annotate(voiced=_number_voiced()).aggregate(total=Sum("voiced", default=0))["total"]
+    return int(voiced + opinions.aggregate(total=each_opinion_once())["total"])
+
+
+def each_opinion_once() -> Count:
+    """Return the aggregate that counts opinions as `once_each` does."""
+    return Count(
+        Coalesce(NullIf("joint_code", Value("")), _text("opinion-", F("pk")), output_field=TextField()), distinct=True
     )
 
 

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db.models import Aggregate, Count, F, Q, QuerySet, Sum
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from evaluation.base.core.wording import labelled
 from evaluation.base.roster.lower_offices import WORKS_HERE
@@ -74,6 +75,7 @@ def _parts(congresses: Sequence[Congress], year: int) -> Iterator[Part]:
         (_("Problems resolved"), "solved"),
         (_("Disputed"), "disputed"),
         (_("Not taken up"), "not_taken_up"),
+        (pgettext("opinion", "Referred"), "referred"),
     ):
         yield from _by_congress(title, congresses, {key: getattr(counts, count) for key, counts in problems.items()})
 

@@ -12,7 +12,7 @@ from evaluation.cycle.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.cycle.meeting.papers.minutes import for_the_record
 from evaluation.cycle.meeting.states import MeetingState, RemarkKind
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.result.raised.gathering import Raised, RaisedState, everything_raised
+from evaluation.cycle.result.raised.gathering import Raised, RaisedState, about_nobody, everything_raised
 
 EXAMPLE, SHORTCOMING = "example", "shortcoming"  # about a deputy
 TICKED, OPINIONS = "ticked", "opinions"  # about a meeting: keys of what was raised, and the office's own words
@@ -47,11 +47,16 @@ def meetings_heard(plan: Plan) -> list[Meeting]:
     return list(plan.meetings.filter(adds_to=None).exclude(state=MeetingState.CANCELLED).select_related("group"))
 
 
-def what_was_said(assessments: Sequence[int]) -> list[Said]:
-    """Return what can be ticked as a main opinion, the problems first. A question is none, unless it is a problem."""
+def what_was_said(assessments: Sequence[int], plans: Sequence[int] = ()) -> list[Said]:
+    """Return what can be ticked as a main opinion, the problems first, with the opinions about nobody in `plans`.
+
+    A question is none, unless it raises a problem or a public matter.
+    """
     gathered = everything_raised(assessments)
-    entries = (raised for about in assessments for raised in gathered[about])
-    opinions = (raised for raised in entries if raised.is_problem or raised.source != RemarkKind.QUESTION)
+    entries = [*(raised for about in assessments for raised in gathered[about]), *about_nobody(plans)]
+    opinions = (
+        raised for raised in entries if raised.is_problem or raised.is_public or raised.source != RemarkKind.QUESTION
+    )
     said = (Said(raised.key, _printable(raised)) for raised in sorted(opinions, key=lambda row: not row.is_problem))
     return [row for row in said if row.words]
 
@@ -77,7 +82,7 @@ def substance_of(plan: Plan, meeting_code: str = "") -> Substance:
         for about in subjects
     )
     ticked = {key for meeting in meetings for key in texts.get((meeting.code, TICKED), "").split()}
-    said = what_was_said([about.pk for about in subjects]) if ticked else ()
+    said = what_was_said([about.pk for about in subjects], [plan.pk]) if ticked else ()
     typed = (line for meeting in meetings for line in texts.get((meeting.code, OPINIONS), "").splitlines())
     return Substance(
         cited=tuple(row for row in cited if row.example or row.shortcoming),

@@ -111,7 +111,7 @@ class SectionsForm(forms.Form):
 
     def _ask_opinions(self, meeting: Meeting) -> None:
         ticked = self.stored.get((meeting.code, TICKED), "").split()
-        said = what_was_said([about.pk for about in self.subjects])
+        said = what_was_said([about.pk for about in self.subjects], [self.plan.pk])
         first: dict[str, Said] = {}
         for row in said:
             if row.key in ticked or bare(row.words) not in first:

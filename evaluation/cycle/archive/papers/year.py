@@ -15,6 +15,7 @@ from documents.facts.upward import DeferredRow, ObjectionRow, ReplacedRow
 from documents.speaking import in_chinese
 from documents.statements.count import day_words
 from documents.statements.own_steps import StepAccount, for_outside
+from documents.statements.raised import NO_MATTERS
 from documents.statements.unnamed import FEWEST_UNNAMED, leaving_out
 from documents.statements.upward import PoorResult, Published
 from documents.vocabulary import word_for
@@ -53,6 +54,7 @@ from evaluation.cycle.plan.states import MAY_RETURN, Participation, PlanState, S
 from evaluation.cycle.plan.steps import is_demanded
 from evaluation.cycle.plan.subjects import subject_name
 from evaluation.cycle.rectification.papers.upward import problems_of_year
+from evaluation.cycle.rectification.problems.public import matters_handled
 from evaluation.cycle.report.states import ReportState
 from evaluation.cycle.result.follow_up.queries import publications_of
 from evaluation.cycle.result.grading.poor_results import is_poor_result
@@ -63,7 +65,7 @@ from evaluation.cycle.result.papers.meetings import with_occasion
 from evaluation.cycle.result.papers.outgoing import chosen_projects
 from evaluation.cycle.result.papers.raised import RaisedCounts, count_raised
 from evaluation.cycle.result.queries import awaits_first_letter, meeting_of, public_results, results_of
-from evaluation.cycle.result.raised.gathering import RaisedState
+from evaluation.cycle.result.raised.gathering import NO_SUBJECT, RaisedState
 
 QUOTED = 120  # the longest answer to an objection that the report quotes, in characters
 RAISING = (Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)  # the stages in which problems are written down
@@ -136,7 +138,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     year["round"] = replace(year["round"], notified_by=who_told(plan, year["round"].notified_by))
     handed_in = Counter(taking_part(plan).values_list("report__state", flat=True))
     told = [day_of(moment) for moment in results.exclude(notified_at=None).values_list("notified_at", flat=True)]
-    raised = count_raised(plan.assessments.all())
+    raised = count_raised(plan.assessments.all(), [plan.pk])
     report = PresidiumReport(
         **year,
         **who_reported(plan, year["last_on"], {row.name for row in year["silent"]}, sent.reported_on if sent else None),
@@ -335,7 +337,7 @@ def _absence_facts(plan: Plan, raised: RaisedCounts) -> dict[str, Any]:
     gone = plan.assessments.exclude(participation=Participation.ACTIVE).order_by("order", "pk")
     gone = gone.exclude(replaced_by__plan__part_of=plan)  # they reported at a single meeting instead
     rows: dict[str, list[DeferredRow]] = defaultdict(list)
-    opinions, about_absent = Counter(opinion.assessment_id for opinion in raised.collected), 0
+    absent: set[int] = set()
     for about in gone.select_related("mandate__deputy", "replaced_by__mandate__deputy"):
         name, reason = (
             about.subject.name,
@@ -349,9 +351,11 @@ def _absence_facts(plan: Plan, raised: RaisedCounts) -> dict[str, Any]:
             else DeferredRow(name=name, reason=reason, with_term=about.participation_reason in TERM_ENDED)
         )
         rows[about.participation].append(row)
-        about_absent += opinions[about.pk] if about.participation in MAY_RETURN else 0
+        if about.participation in MAY_RETURN:
+            absent.add(about.pk)
     return {
-        "about_absent": about_absent,
+        "about_absent": raised.only_about(absent),
+        "about_nobody": raised.only_about({NO_SUBJECT}),
         "deferred": tuple(rows[Participation.DEFERRED]),
         "withdrawn": tuple(rows[Participation.WITHDRAWN]),
         "replaced": tuple(rows[Participation.REPLACED]),
@@ -364,6 +368,7 @@ def _opinions(counts: RaisedCounts) -> dict[str, Any]:
         "carried_opinions": counts.carried,
         "praise": counts.natures[Nature.PRAISE],
         "complaints": counts.natures[Nature.PROBLEM],
+        "kinds_raised": counts.by_kind,
         "channels_used": channels_of(counts.collected),
         "voiced": counts.voiced,
         "on_ballots": counts.on_ballots,
@@ -406,6 +411,9 @@ def _rectification(plan: Plan, results: QuerySet[Result], day: date | None, rais
         or any(stage in plan.on_paper for stage in RAISING)
         or results.exclude(tally=None).exists()
     )
+    has_public = any(entry.is_public for entry in raised.entries)
+    has_any = problems["problems"] or raised.may_have_problem or has_public
     return problems | {
-        "none_raised": not (problems["problems"] or raised.may_have_problem or unknown) and results.exists()
+        "none_raised": not (has_any or unknown) and results.exists(),
+        "matters": matters_handled(plan, raised.entries, day) if has_public else NO_MATTERS,
     }

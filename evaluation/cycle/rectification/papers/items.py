@@ -40,6 +40,7 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.rectification.models import Evidence, Item
 from evaluation.cycle.rectification.papers.paper_days import paper_days
 from evaluation.cycle.rectification.problems.account import Account, accounts_of, counts_of
+from evaluation.cycle.rectification.problems.sums import number_referred
 from evaluation.cycle.rectification.queries import OPEN, due_if_late, items, measures_due_on, with_disputes
 from evaluation.cycle.rectification.signers import name_of_actor
 from evaluation.cycle.rectification.states import ItemSource, ItemState
@@ -185,9 +186,9 @@ def rectify_ledger(plan: Plan) -> RectifyLedger:
     """整改台账: the problems of all deputies as they stand."""
     listed = items().filter(assessment__plan=plan).order_by("assessment__order", "pk")
     accounts = accounts_of(plan.assessments.all()).values()
-    counts = counts_of(accounts)
+    counts = counts_of(accounts, number_referred(plan.assessments.all()))
     rows = with_disputes(listed).prefetch_related("steps__by__user", "steps__by__deputy", "steps__recording__deputy")
-    is_plain = not (counts.disputed or counts.not_taken_up or counts.undecided)
+    is_plain = not (counts.disputed or counts.not_taken_up or counts.undecided or counts.referred)
     last = _last_day(rows)
     late_since = [item.owed_on + timedelta(days=1) for item in rows if item.owed_on and item.is_late]
     return RectifyLedger(

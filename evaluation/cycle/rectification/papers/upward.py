@@ -23,6 +23,7 @@ from evaluation.cycle.rectification.models import Dispute, Item
 from evaluation.cycle.rectification.papers.items import left_open_for, reasons_given
 from evaluation.cycle.rectification.problems.account import Account, accounts_of, counts_of
 from evaluation.cycle.rectification.problems.following import is_wording
+from evaluation.cycle.rectification.problems.sums import number_referred
 from evaluation.cycle.rectification.queries import of_earlier_years, with_disputes
 from evaluation.cycle.rectification.states import ItemSource, ItemState
 from evaluation.cycle.rectification.transitions import PLAN, REOPEN
@@ -42,7 +43,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     subjects = list(plan.assessments.select_related("mandate__deputy", "result").order_by("order", "pk"))
     by_subject = accounts_of(plan.assessments.all())
     accounts = [by_subject[about.pk] for about in subjects]
-    counts = counts_of(accounts)
+    counts = counts_of(accounts, number_referred(plan.assessments.all()))
     listed = sorted((item for account in accounts for item in account.approved), key=lambda item: item.pk)
     raised_first = sorted(listed, key=lambda item: item.source == ItemSource.SELF)
     named, name_of = _fit_to_name(listed), _naming(plan, day)
@@ -75,7 +76,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
             problem=without_numbers(item.problem),
             measure=without_numbers(item.measure),
             due_on=item.due,
-            outcome="" if measured == counts.raised else _outcome(item),
+            outcome="" if measured == counts.raised - counts.referred else _outcome(item),
         )
         for about in subjects
         for item in by_subject[about.pk].approved
@@ -100,6 +101,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
         "merged": counts.merged,
         "not_taken_up": counts.not_taken_up,
         "undecided": counts.undecided,
+        "referred_problems": counts.referred,
         "carried": counts.carried,
         "ended": counts.ended,
         "has_list": has_step(plan, Stage.RECTIFICATION) and Stage.RECTIFICATION not in plan.on_paper,

@@ -69,6 +69,7 @@ def named_counts(counts: ProblemCounts) -> list[tuple[str, int]]:
         (_("Disputed"), counts.disputed),
         (pgettext("items", "Open"), counts.still_open),
         (_("Not taken up"), counts.not_taken_up),
+        (pgettext("opinion", "Referred"), counts.referred),
         (_("Carried over to next year"), counts.carried),
         (_("Discontinued"), counts.ended),
         (_("Undecided"), counts.undecided),

@@ -2,7 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from django.db.models import QuerySet
@@ -115,5 +115,6 @@ def account_of(assessment: Assessment, reader: Membership | None = None) -> Acco
     return accounts_of([assessment], reader)[assessment.pk]
 
 
-def counts_of(accounts: Iterable[Account]) -> ProblemCounts:
-    return total_of(account.counts for account in accounts)
+def counts_of(accounts: Iterable[Account], referred: int = 0) -> ProblemCounts:
+    """Return the total. No subject's account has the `referred` problems: see `sums.number_referred`."""
+    return replace(total_of(account.counts for account in accounts), referred=referred)

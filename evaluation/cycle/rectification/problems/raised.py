@@ -20,7 +20,7 @@ from evaluation.base.cases.models import Case, Step
 from evaluation.base.core.texts import bare
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.states import Nature
+from evaluation.cycle.opinion.states import Nature, OpinionState
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import Participation, Process
 from evaluation.cycle.plan.transitions import is_open
@@ -32,7 +32,7 @@ from evaluation.cycle.rectification.transitions import PLAN
 from evaluation.cycle.result.hooks import OWES_PLAN
 from evaluation.cycle.result.letters import Told
 from evaluation.cycle.result.models import Result, VoterRemark
-from evaluation.cycle.result.raised.gathering import Raised, key_stem, passed_on
+from evaluation.cycle.result.raised.gathering import Assessments, Raised, RaisedState, everything_raised, key_stem
 
 Origin = Opinion | Remark | VoterRemark | Point
 # origin model → (field of Item and Decision, source)
@@ -113,9 +113,25 @@ def raised_about(assessments: Sequence[int] | QuerySet[Assessment]) -> dict[int,
 
     Opinions about a deputy who was deferred or replaced count in the year to which they are carried.
     """
-    put_off = (Participation.DEFERRED, Participation.REPLACED)
-    problems = Q(is_problem=True) & ~Q(assessment__participation__in=put_off, assessment__mandate__isnull=False)
-    return _joined([*_entries(passed_on(assessments, problems)), *_points(assessments)])
+    return raised_and_referred(assessments)[0]
+
+
+def raised_and_referred(assessments: Assessments) -> tuple[dict[int, list[Candidate]], dict[int, list[Candidate]]]:
+    """Return `raised_about`, and in the same form the problems that were referred to another body.
+
+    The referred ones hold words that only the office may read: count them, and show nothing else.
+    """
+    put_off = Q(assessment__participation__in=(Participation.DEFERRED, Participation.REPLACED))
+    stays = ~(put_off & Q(assessment__mandate__isnull=False)) | Q(state=OpinionState.REFERRED)  # none is carried on
+    gathered = everything_raised(assessments, Q(stays, is_problem=True))
+    passed = {about: [raised for raised in entries if raised.is_passed_on] for about, entries in gathered.items()}
+    referred = (
+        (about, _candidate(raised.origin, raised.origin.text, *_group_keys(raised.origin)))
+        for about, entries in gathered.items()
+        for raised in entries
+        if raised.is_problem and raised.state == RaisedState.REFERRED
+    )
+    return _joined([*_entries(passed), *_points(assessments)]), _joined(referred)
 
 
 def candidates_among(gathered: Mapping[int, Sequence[Raised]]) -> dict[int, list[Candidate]]:
@@ -144,8 +160,12 @@ def _entries(gathered: Mapping[int, Sequence[Raised]]) -> Iterator[tuple[int, Ca
         for raised in entries:
             origin = raised.origin
             if raised.is_problem or (isinstance(origin, Remark) and raised.nature == Nature.OTHER):
-                topic = [f"topic-{origin.topic_id}"] if isinstance(origin, Opinion) and origin.topic_id else []
-                yield about, _candidate(origin, raised.title or raised.wording, *topic, is_problem=raised.is_problem)
+                words = raised.title or raised.wording
+                yield about, _candidate(origin, words, *_group_keys(origin), is_problem=raised.is_problem)
+
+
+def _group_keys(origin: Origin) -> list[str]:
+    return [f"topic-{origin.topic_id}"] if isinstance(origin, Opinion) and origin.topic_id else []
 
 
 def _points(assessments: Sequence[int] | QuerySet[Assessment]) -> Iterator[tuple[int, Candidate]]:

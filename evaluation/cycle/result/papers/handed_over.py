@@ -6,7 +6,7 @@ from typing import Any
 
 from documents.facts import FeedbackLetter
 
-_SAID = ("praise", "problems", "general", "remarks")
+_SAID = ("praise", "problems", "general", "remarks", "public", "handed_to")
 _WORDS = ("comments", "withheld", "unread")
 _TERMS = ("warning", "is_poor", "objection_days", "objection_later", "has_own_end")
 _DAYS = ("measures_due", "stage_ends", "objection_until", "objection_from")
@@ -23,7 +23,8 @@ def with_kept_facts(letter: FeedbackLetter, kept: dict[str, Any], corrections: i
     """Return the letter as it was handed over. Figures that were corrected since bring their own terms and days."""
     if not kept:
         return letter
-    facts: dict[str, Any] = {name: tuple(kept[name]) for name in _SAID} | {name: kept[name] for name in _WORDS}
+    facts: dict[str, Any] = {name: tuple(kept.get(name, ())) for name in _SAID}
+    facts |= {name: kept[name] for name in _WORDS}
     if corrections == kept["corrections"]:
         facts |= {name: kept[name] for name in _TERMS if name in kept}
         facts |= {name: kept[name] and date.fromisoformat(kept[name]) for name in _DAYS}

@@ -14,6 +14,7 @@ from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.papers.minutes import meeting_summary
 from evaluation.cycle.meeting.proceedings.paper_facts import invited_who_came, where
 from evaluation.cycle.meeting.queries import agenda_of, rules_of
+from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.opinion.papers import channels_of, usual_topics_of
 from evaluation.cycle.plan.papers.days import day_of
 from evaluation.cycle.plan.papers.facts import about, mandate_words, round_of
@@ -91,7 +92,14 @@ def news_brief(meeting: Meeting) -> NewsBrief:
 
 
 def _raised(meetings: Sequence[Meeting]) -> dict[str, Any]:
-    counts = count_raised([item.assessment_id for meeting in meetings for item in agenda_of(meeting)])
+    """Count what was raised about the subjects of these meetings.
+
+    Opinions about nobody belong to the plan, so only a brief about all its meetings counts them.
+    """
+    plan, subjects = meetings[0].plan, [item.assessment_id for meeting in meetings for item in agenda_of(meeting)]
+    others = plan.meetings.filter(adds_to=None).exclude(state=MeetingState.CANCELLED)
+    is_whole = not others.exclude(pk__in=[meeting.pk for meeting in meetings]).exists()
+    counts = count_raised(subjects, [plan.pk] if is_whole else [])
     return {
         "opinions": len(counts.collected),
         "carried_opinions": counts.carried,

@@ -1,7 +1,7 @@
 """The papers about results: 计票统计表, 测评结果报告单, 评议意见汇总, 反馈意见书, 异议核查答复书."""
 
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
 from datetime import date, datetime, time
@@ -25,6 +25,7 @@ from documents.facts import (
 from documents.speaking import in_chinese
 from documents.statements.count import BoxCount, WholeCount, counting_of, how_counted, returned_by_box
 from documents.statements.feedback import consequences, with_wordings
+from documents.statements.parts import in_a_row
 from documents.statements.result import votes_words
 from documents.vocabulary import reword
 from evaluation.base.core.recording import recordings_of
@@ -74,7 +75,7 @@ from evaluation.cycle.result.grading.from_count import (
 )
 from evaluation.cycle.result.grading.joint import own_figures
 from evaluation.cycle.result.grading.poor_results import is_poor_result, missed_pass_mark
-from evaluation.cycle.result.hooks import FACTS_TO_KEEP
+from evaluation.cycle.result.hooks import FACTS_TO_KEEP, UNITS_IN_CHARGE
 from evaluation.cycle.result.letters import Letter, Told, asks_for_plan, letters_of
 from evaluation.cycle.result.models import Objection, Result
 from evaluation.cycle.result.papers.handed_over import facts_to_keep, with_kept_facts
@@ -250,7 +251,14 @@ def _comments(assessment: Assessment, entries: Sequence[Raised]) -> list[Comment
     sources: dict[str, str] = {**SPOKEN_WORDS, BALLOT: reword("测评票", vocabulary_of(assessment.plan))}
     name = assessment.subject.name
     return [
-        CommentRow(name=name, text=listed_words(raised), source=sources[raised.source], problem=raised.is_problem)
+        CommentRow(
+            name=name,
+            text=listed_words(raised),
+            source=sources[raised.source],
+            problem=raised.is_problem,
+            public=raised.is_public,
+            praise=raised.nature == Nature.PRAISE,
+        )
         for raised in entries
         if raised.wording and raised.source in sources
     ]
@@ -304,8 +312,11 @@ def _when_answered(objection: Objection) -> dict[str, Any]:
     return {"counts": counts, "grade": row.grade, "recorded": recorded_words(tally, named)}
 
 
-def _said(told: Sequence[Told], worded: Callable[[str], str]) -> dict[str, Any]:
-    """Return the parts of a letter that give these. The problems of a group stand in one line, under its title."""
+def _said(told: Sequence[Told], worded: Callable[[str], str], units: Mapping[str, str]) -> dict[str, Any]:
+    """Return the parts of a letter that give these. The problems of a group stand in one line, under its title.
+
+    `units`: to whom a public entry was handed over, by its key.
+    """
     told = [entry for entry in told if not entry.says_nothing] or told
     first = {bare(entry.wording): entry.wording for entry in reversed(told)}
     told = [entry._replace(wording=first[bare(entry.wording)]) for entry in told]
@@ -320,12 +331,24 @@ def _said(told: Sequence[Told], worded: Callable[[str], str]) -> dict[str, Any]:
         with_wordings(title, said) if worded(title) == title else worded(title) for title, said in groups.items()
     )
     remarks = (entry.wording for entry in told if entry.source == BALLOT and entry.nature != Nature.PROBLEM)
+    public: dict[str, list[str]] = defaultdict(list)
+    for entry in told:
+        if entry.nature == Nature.PUBLIC:
+            public[entry.wording].append(units.get(entry.key, ""))
     return {
+        "public": tuple(public),
+        "handed_to": tuple(in_a_row(dict.fromkeys(filter(None, named))) for named in public.values()),
         "praise": tuple(wordings[Nature.PRAISE]),
         "problems": tuple(dict.fromkeys(problems)),
         "general": tuple(wordings[Nature.OTHER]),
         "remarks": tuple(dict.fromkeys(remarks)),
     }
+
+
+def _units(assessment: Assessment, entries: Sequence[Raised]) -> dict[str, str]:
+    public = [raised for raised in entries if raised.is_public]
+    sources = UNITS_IN_CHARGE.values() if public else ()
+    return {key: unit for source in sources for key, unit in source(assessment, public).items()}
 
 
 def _day_of(result: Result, sent: Letter, to_tell_on: date | None) -> date | None:
@@ -393,8 +416,8 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         is_poor=is_poor,
         comments=result.feedback_text,
         **_not_given(entries),
-        **_said(sent.told, in_office_words(assessment)),
-        as_handed_over=tuple(_said(sent.as_handed_over, str).items()),
+        **_said(sent.told, in_office_words(assessment), _units(assessment, entries)),
+        as_handed_over=tuple(_said(sent.as_handed_over, str, {}).items()),
         measures_due=plan_due if owes_plan else None,
         is_due_by_its_day=is_due_by_its_day,
         plan_days=rules.measures_days if is_due_by_its_day and day is None and plan_due != stage_ends else 0,
@@ -424,7 +447,7 @@ def unrated_letter(assessment: Assessment, *, to_tell_on: date | None = None) ->
     plan_due = measures_due(plan, unrated_time_to_plan_from(beside, day or timezone.localdate()), stage_ends)
     entries = passed_on([assessment.pk])[assessment.pk]
     told = [Told(raised.key, raised.source, raised.nature, raised.title, raised.wording) for raised in entries]
-    said = _said(told, in_office_words(assessment))
+    said = _said(told, in_office_words(assessment), _units(assessment, entries))
     letter = FeedbackLetter(
         round=round_of(plan, [assessment]),
         made_on=day,

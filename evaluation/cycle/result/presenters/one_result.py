@@ -161,8 +161,10 @@ class ResultPage:
         return has_paper and self.member.role not in SUBJECT_ROLES and SORT_REMARKS in self._allowed
 
     @property
-    def passed_on(self) -> list[str]:
-        return sorted(remark.text for remark in self.remarks if remark.state == RemarkState.PASSED_ON)
+    def passed_on(self) -> list[tuple[str, bool]]:
+        """Return each wording that was passed on, and whether it is a public matter."""
+        passed_on = (remark for remark in self.remarks if remark.state == RemarkState.PASSED_ON)
+        return sorted((remark.text, remark.is_public) for remark in passed_on)
 
     @property
     def unread(self) -> int:

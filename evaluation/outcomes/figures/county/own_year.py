@@ -7,6 +7,7 @@ from datetime import date
 
 from django.db.models import F, Q, QuerySet
 
+from documents.statements.problems import ProblemCounts, total_of
 from evaluation.base.core.models import AuditEvent
 from evaluation.base.roster.models import Congress, Membership, PriorReport
 from evaluation.base.roster.queries.people import deputies_behind
@@ -21,6 +22,8 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import IN_FORCE, Delivery, Stage, SubjectKind
 from evaluation.cycle.rectification.problems.account import Account, accounts_of, counts_of
 from evaluation.cycle.rectification.problems.courses import latest_of
+from evaluation.cycle.rectification.problems.public import public_counts
+from evaluation.cycle.rectification.problems.sums import number_referred
 from evaluation.cycle.rectification.states import ItemSource
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import public_results
@@ -53,6 +56,7 @@ class OwnYear:
     reporters: Mapping[Seat, NamedResult] = field(default_factory=dict)  # of the roster, with their results
     plans: Sequence[Plan] = ()  # under which it rated somebody
     solved_later: int = 0  # of the solved problems in `figures`: those that the year's report calls carried over
+    public_matters: int = 0  # of the problems raised in `figures`
 
     @property
     def in_full(self) -> Contents:
@@ -104,7 +108,8 @@ def own_year(
         levels=level_figures(roster, plans, reporting, levels_below, imported),
         named=(*listed.values(), *map(without_result, imported.values())),
     )
-    recorded, later = _with_problems(recorded, plans, rated)
+    matters = public_counts([plan.pk for plan in plans])
+    recorded, later = _with_problems(recorded, plans, rated, matters)
     if imported:  # a list of reports does not say at how many meetings they were heard
         recorded = replace(recorded, meetings=None, voters=None)
     elif _met_off_the_record(plans, rated):
@@ -122,7 +127,8 @@ def own_year(
     rating = [plan for plan in plans if any(result.assessment.plan_id == plan.pk for result in rated)]
     figures = as_stated(recorded, stated)
     later = 0 if "problems_solved" in stated else later
-    return OwnYear(figures, Results(public, private), recorded, stated, roster, reporters, rating, later)
+    among = 0 if "problems_raised" in stated else matters.raised
+    return OwnYear(figures, Results(public, private), recorded, stated, roster, reporters, rating, later, among)
 
 
 def has_result_since_stated(congress: Congress, year: int, stated: Mapping[str, int]) -> bool:
@@ -239,23 +245,28 @@ def result_row(office: str, result: Result, day: date | None = None) -> NamedRes
     return replace(row, voters=result.present, votes=votes, abstained=abstained, grade=result.grade)
 
 
-def _with_problems(figures: Contents, plans: Sequence[Plan], rated: Sequence[Result]) -> tuple[Contents, int]:
+def _with_problems(
+    figures: Contents, plans: Sequence[Plan], rated: Sequence[Result], matters: ProblemCounts
+) -> tuple[Contents, int]:
     """A plan without rectification does not know that none was raised, nor what was solved.
 
     Nor does an office that collected opinions or rectified on paper, or entered nothing but a tally. A problem counts
-    in the year in which it was raised, in the state that it has come to since. Also returns how many were solved
-    after they were carried over.
+    in the year in which it was raised, in the state that it has come to since. So do referred problems and the
+    public `matters`. Also returns how many were solved after they were carried over.
     """
-    listed = accounts_of(Assessment.objects.filter(plan__in=plans)).values()
+    subjects = Assessment.objects.filter(plan__in=plans)
+    listed = accounts_of(subjects).values()
     own = latest_of([item for account in listed for item in account.items if item.source != ItemSource.LAST_YEAR])
     accounts = [replace(each, items=[own[item.pk] for item in each.items if item.pk in own]) for each in listed]
-    counts = counts_of(accounts)
+    of_subjects = counts_of(accounts, number_referred(subjects))
+    counts = total_of((of_subjects, matters))
     on_paper = {stage for plan in plans for stage in plan.on_paper}
     rectifying = [rules for rules in map(rules_of, plans) if Stage.RECTIFICATION in rules.stages]
     knows_raised = bool(counts.raised or (rectifying and not on_paper & {Stage.OPINIONS, Stage.RECTIFICATION}))
     if knows_raised and not counts.raised and any(result.tally_id for result in rated):
         knows_raised = any(everything_raised([result.assessment_id for result in rated]).values())
     knows_solved = knows_raised and Stage.RECTIFICATION not in on_paper and bool(rectifying)
+    knows_solved |= bool(matters.raised) and not of_subjects.raised  # matters are followed under every scheme
     knows_solved &= not any(item.is_open and item.is_unconfirmed for account in accounts for item in account.items)
     figures = replace(
         figures,

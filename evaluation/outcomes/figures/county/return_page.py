@@ -155,6 +155,8 @@ class ReturnPage:
         notes += known_parts(self.account)
         if (own := self.account.own) and not self.account.lower and (count := own.with_two_seats):
             notes.append(_("Deputies of two levels, who are counted at one of them only: %s.") % count)
+        if own and self.leaving.contents.problems_raised and (count := own.public_matters):
+            notes.append(_("Problems raised include public matters, each counted once: %s.") % count)
         if own and self.leaving.contents.problems_solved and (count := own.solved_later):
             notes.append(_("Resolved problems include %s that were finished after being carried over.") % count)
         if self._lists_a_deputy_twice:

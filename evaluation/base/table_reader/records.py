@@ -432,7 +432,7 @@ class ListReader:
         if content and (not squeezed(written) or (says_nothing and says_nothing(written))):
             self.findings.skipped.append(SkippedRow(line.row, "no_content", text_of(line.cells["name"])))
             if self.layout.people or line.cells.keys() & {*self.layout.begun_by}:
-                word = self.header.word(content)
+                word = self.sources.get(line.row) or self.header.word(content)
                 text = written or dict(line.cell_texts).get(word, "")
                 about = {"value": text} if squeezed(written) or text in NOTHING else {}
                 self.findings.warn(

@@ -156,6 +156,7 @@ def test_a_cell_that_denies_a_problem_is_no_opinion(read):
     lines = (f"本人|走访|2026-11-17|办事公道|{cell}" for cell in cells)
     reading = read(";".join(["代表|方式|日期|肯定意见|存在问题", *lines]))
     assert [record.values["text"] for record in reading.records] == [*["办事公道"] * 5, "未发现路灯有人修"]
+    assert {warning.column for warning in reading.warnings if warning.code == "content_none"} == {"存在问题"}
 
 
 @pytest.mark.parametrize(

@@ -182,7 +182,7 @@ def without_marks(text: str, marks: Sequence[Mark]) -> str:
 def release_opinion(opinion: Opinion, by: Membership) -> Opinion:
     """Release one waiting opinion as the office does: without what is marked in it, unless it has been reworded."""
     if not opinion.original:
-        wording = without_marks(opinion.text, Marker(opinion.assessment)(opinion.text).marks)
+        wording = without_marks(opinion.text, Marker(opinion.plan, [opinion.assessment])(opinion.text).marks)
         reword_opinion(opinion=opinion, text=wording, by=by)
     assert release_opinions(assessment=opinion.assessment, opinions=[opinion], by=by)
     opinion.refresh_from_db()

@@ -17,8 +17,9 @@ from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.seats.changes import SeatChange
 from evaluation.cycle.archive.transitions import SEAL, SUPPLEMENT
 from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.actions.single_meetings import release_unheard, settle_heard
-from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.models import Assessment, OwnStep, Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Delivery, Participation, PlanState
 from evaluation.cycle.result.models import Objection, StepRecord
@@ -89,8 +90,8 @@ def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
                 affected[target.plan] |= {} if action.startswith("meeting.") else dict(of_meeting)
             case Assessment():
                 affected[target.plan][target.pk] = target.group_id
-            case StepRecord():  # it changes no deputy's to-dos
-                affected[target.step.plan] |= {}
+            case StepRecord(step=OwnStep(plan=plan)) | Opinion(in_plan=Plan() as plan):  # no deputy's to-dos change
+                affected[plan] |= {}
             case Objection():
                 affected[target.result.assessment.plan][target.result.assessment_id] = target.result.assessment.group_id
             case _ if isinstance(assessment := getattr(target, "assessment", None), Assessment):

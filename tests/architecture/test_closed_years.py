@@ -240,6 +240,7 @@ def told(stage: str, name: str, action: Callable[..., object], known: dict[str, 
         "type_in_sheet": {"rows": [SheetRow("卢采风")]},
         "remove_remark": {"remark": 0} if stage == "report" else {},
         "add_topic_words": {"words": "渔港"},
+        "add_opinion_about_nobody": {"heard": known["heard"][0]},
         "arrange_opinions": {"placings": [Placing([known["opinion"].pk], Nature.PROBLEM, "路灯")]},
         "import_opinions": {"rows": [OpinionRow(2, "唐小溪", "visit", date(2026, 11, 8), "路灯坏了")]},
     }

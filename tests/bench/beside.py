@@ -64,7 +64,7 @@ def _saving_opinions(browser: Client, congress: str) -> Callable[[], None]:
     names = cycle([about.subject.name for about in plan.assessments.all()])
     pasted = {"day": timezone.localdate().isoformat(), "channel": "visit"}
     for number in range(OPINIONS):
-        row = {"about": next(names), "text": f"第{number}号路灯坏了很久没有人修", "nature": "问题"}
+        row = {"about": next(names), "text": f"第{number}号路灯坏了很久没有人修", "nature": "履职问题"}
         pasted |= {f"new{number}-{name}": typed for name, typed in row.items()}
     opinions = apps.get_model("opinion.Opinion").objects.filter(assessment__plan=plan)
     before = opinions.count()

@@ -52,7 +52,7 @@ def costs_with(rows: int) -> dict[str, Cost]:
     released = {"channel": "visit", "heard_on": date(2026, 11, 8), "is_problem": True, "state": "kept"}
     for number, about in enumerate(deputies * A_DEPUTY):
         Opinion.objects.create(assessment=about, text=next(texts), **released)
-        row = {"about": about.subject.name, "text": next(texts), "nature": "问题"}
+        row = {"about": about.subject.name, "text": next(texts), "nature": "履职问题"}
         pasted |= {f"new{number}-{name}": typed for name, typed in row.items()}
     start_anew(plan)
     todos.refresh(Assessment, [about.pk for about in deputies])

@@ -32,7 +32,7 @@ def deputies(people):
 def test_typed_or_pasted_opinions_are_released_in_six_clicks_and_a_tick_for_each_mark(deputies, people, desk, count):
     plan = deputies[0].plan
     texts = ["王大爷说看病难，电话13912345678", "路灯不亮，" * 30, *TEXTS, *TEXTS][:count]
-    rows = list(zip(cycle(NAMES), texts, cycle(("问题", "问题", "表扬")), strict=False))
+    rows = list(zip(cycle(NAMES), texts, cycle(("履职问题", "履职问题", "表扬")), strict=False))
     clerk = desk(people.insider, first_visit=True)
     effort, page = Effort(clerk), clerk.page
     clerk.opens(reverse("opinion_sheet", args=[plan.code]))

@@ -22,7 +22,7 @@ TEXTS = [
     "",
     "",
     "路灯不亮",
-    "问题",
+    "履职问题",
     '说是"断头路"',
     '"已转办"',
     '"',
@@ -99,9 +99,9 @@ def test_undoing_takes_back_the_paste_and_not_what_was_typed_before(clerk):
 
 def test_a_column_with_gaps_stays_beside_the_new_rows_that_were_pasted_before(clerk):
     paste(cell(clerk, STORED, 0), [("甲", "路灯不亮"), ("", ""), ("乙", "没见到人"), ("丙", "常来走访")])
-    paste(cell(clerk, STORED, 2), [("问题",), ("",), ("",), ("表扬",)])
+    paste(cell(clerk, STORED, 2), [("履职问题",), ("",), ("",), ("表扬",)])
     assert [row[:3] for row in grid_of(clerk)[STORED:]] == [
-        ["甲", "路灯不亮", "问题"],
+        ["甲", "路灯不亮", "履职问题"],
         ["", "", ""],
         ["乙", "没见到人", ""],
         ["丙", "常来走访", "表扬"],
@@ -121,8 +121,12 @@ def test_a_further_key_finds_its_row_without_headings_or_punctuation(people, des
     for order, post in enumerate(("校车没有答复。", "河道没有清理。", "路灯"), 1):
         plan.assessments.filter(order=order).update(post=post)
     clerk = desk(people.insider).opens("/notes/")
-    paste(cell(clerk, 0, 2), [("闻书远", "河道没有清理", "问题"), ("闻书远", "", "表扬")])
-    assert [row[1:3] for row in grid_of(clerk)] == [["校车没有答复。", ""], ["河道没有清理。", "问题"], ["路灯", ""]]
+    paste(cell(clerk, 0, 2), [("闻书远", "河道没有清理", "履职问题"), ("闻书远", "", "表扬")])
+    assert [row[1:3] for row in grid_of(clerk)] == [
+        ["校车没有答复。", ""],
+        ["河道没有清理。", "履职问题"],
+        ["路灯", ""],
+    ]
     clerk.sees("闻书远 表扬（对得上不止一行")
 
 
@@ -130,10 +134,10 @@ def test_an_office_s_own_tables_go_into_the_sheets_of_opinions_and_of_progress(p
     plan = make_plan(people.town, stages=["opinions", "rectification"], sign_off=False)
     about = make_assessment(plan, people.deputy_mandate)
     clerk = desk(people.insider).opens(reverse("opinion_sheet", args=[plan.code]))
-    rows = [("序号", "代表姓名", "走访地点", "意见内容", "类别"), ("1", "唐小溪", "东村", "路灯不亮", "问题")]
+    rows = [("序号", "代表姓名", "走访地点", "意见内容", "类别"), ("1", "唐小溪", "东村", "路灯不亮", "履职问题")]
     paste(cell(clerk, 0, 0), rows)
     typed = {name: clerk.page.locator(f"[name=new0-{name}]").input_value() for name in ("text", "nature", "place")}
-    assert typed == {"text": "路灯不亮", "nature": "问题", "place": "东村"}
+    assert typed == {"text": "路灯不亮", "nature": "履职问题", "place": "东村"}
 
     make_result(about, ("优秀", 28), grade="优秀", state="acknowledged", notified_at=timezone.now())
     for problem in ("校车问题未及时答复。", "河道没有清理。", "接待日不合作息。"):

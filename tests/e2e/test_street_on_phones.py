@@ -132,7 +132,7 @@ def reads_opinions(clerk: Visitor) -> None:
     def kind_of(text: str) -> str:
         if any(words in text for words in ("能不能多来", "什么时候")):
             return "一般意见"
-        return "表扬" if any(words in text for words in street.PRAISE) else "问题"
+        return "表扬" if any(words in text for words in street.PRAISE) else "履职问题"
 
     reads_each_row(goes_on(clerk, "登记选民意见"), lambda text: {"nature": kind_of(text)})
     goes_on(clerk.looks(), "登记选民意见").chooses("意见已收齐").presses("保存并通过")

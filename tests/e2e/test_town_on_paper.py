@@ -148,7 +148,7 @@ def records_opinions(clerk: Visitor, town: Town) -> None:
     page = goes_on(clerk, "登记选民意见").page
     page.locator("[name=day]").fill("2026-11-15")
     praise = [(each.name, each.praise, "表扬", "走访") for each in town.reporters]
-    problems = [(each.name, each.problem, "问题", "座谈会") for each in town.reporters]
+    problems = [(each.name, each.problem, "履职问题", "座谈会") for each in town.reporters]
     paste(page.locator("[name=new0-about]"), [*praise, *problems])
     clerk.chooses("意见已收齐").presses("保存并通过")
 

@@ -104,7 +104,7 @@ def is_followed(thing, chance, by):
     [origin] = [each.origin for each in account_of(thing.about).undecided if each.problem == thing.wording]
     if thing.end == "undecided":
         return
-    thing.wording = thing.wording.replace("转述", chance.choice(["转述", "问题"]))
+    thing.wording = thing.wording.replace("转述", chance.choice(["转述", "履职问题"]))
     raised = {"assessment": thing.about, "raised": origin, "problem": thing.wording, "by": by}
     if thing.end == "declined":
         decide_problem(**raised, reason="查无此事")

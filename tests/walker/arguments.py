@@ -51,10 +51,11 @@ from evaluation.cycle.meeting.actions.vote import AgreedOfficer, agree_scrutinee
 from evaluation.cycle.meeting.actions.ways_back import dismiss_officer
 from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, Remark, Speech
-from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
-from evaluation.cycle.opinion.actions.collecting import Heard, add_opinions
+from evaluation.cycle.opinion.actions.arranging import Placing, arrange_about_nobody, arrange_opinions
+from evaluation.cycle.opinion.actions.collecting import Heard, add_opinion_about_nobody, add_opinions
 from evaluation.cycle.opinion.actions.correcting import correct_opinion
 from evaluation.cycle.opinion.actions.importing import import_opinions
+from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.plan.actions import (
     assessments,
@@ -79,7 +80,7 @@ from evaluation.cycle.result.models import VoterRemark
 from evaluation.cycle.result.raised.actions import reword_raised
 from evaluation.cycle.result.raised.comments import add_comments
 from evaluation.cycle.result.raised.gathering import RaisedState
-from evaluation.cycle.result.raised.settling import Settlement, settle_raised, split_raised
+from evaluation.cycle.result.raised.settling import Settlement, settle_raised, split_about_nobody, split_raised
 from evaluation.cycle.result.tally import actions as tally_actions
 from evaluation.cycle.result.tally.decisions import decide_shortfalls
 from evaluation.cycle.review import actions as review
@@ -237,6 +238,10 @@ def _sheet(row: Any) -> Any:
     return signed_sheet([item.assessment for item in row.deputies.all()], best=row.tallies.count())
 
 
+def _about_nobody(plan):
+    return plan.opinions_about_nobody.first() or Opinion()
+
+
 def _something_raised(assessment):
     """A remark in the hall that the reviewer typed; unsaved where the deputy is on no agenda."""
     turn = AgendaItem.objects.filter(assessment=assessment, meeting__practice_of=None).first()
@@ -351,6 +356,9 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         },
         add_opinions: {"heard": [Heard("visit", timezone.localdate(), "路灯不亮")]},
         arrange_opinions: {"placings": [Placing([], Nature.PROBLEM, "路灯")]},
+        add_opinion_about_nobody: {"heard": Heard("visit", timezone.localdate(), "路灯不亮")},
+        arrange_about_nobody: {"placings": [Placing([], Nature.PUBLIC, label="路灯")]},
+        split_about_nobody: {"origin": _about_nobody, "parts": ["路不平"]},
         correct_opinion: {"text": "路灯不亮"},
         reword_raised: {"origin": _something_raised},
         settle_raised: {"origin": _something_raised, "settlement": Settlement(RaisedState.PASSED_ON, "problem")},

@@ -64,7 +64,7 @@ def test_a_referral_leaves_the_words_of_a_letter_and_is_found(town, people, sour
     if source == "opinion":
         raise_five(town.tang)
     else:
-        town.sheet((TANG, ROAD, "问题", source)).press()
+        town.sheet((TANG, ROAD, "履职问题", source)).press()
     origin = town.raised()[0].origin
     hand_over(town, 15)
     item = add_item(assessment=town.tang, problem=ROAD, raised=origin, by=town.by)
@@ -81,7 +81,7 @@ def test_a_referral_leaves_the_words_of_a_letter_and_is_found(town, people, sour
 
 
 def test_a_lost_wording_is_named_before_sealing_and_can_be_given_after_it(town):
-    town.sheet((TANG, ROAD, "问题", "会上")).press()
+    town.sheet((TANG, ROAD, "履职问题", "会上")).press()
     origin, clerk = town.raised()[0].origin, town.signed_in(town.by)
     item = finish_item(item=measure(town, ROAD, None, origin), by=town.by)
     settle(assessment=town.tang, origin=origin, settlement=Settlement(RaisedState.SET_ASIDE, reason="误"), by=town.by)
@@ -108,10 +108,10 @@ def test_the_report_counts_what_is_overdue_and_gives_a_deadline_only_to_the_rest
 def test_a_further_letter_gives_its_own_days_and_its_to_do_leads_to_the_sheet(people, signed_in, from_meeting):
     town = Town(people, signed_in, measures_days=30, measures_from_meeting=from_meeting)
     town.plan.schedule.filter(stage="rectification").update(due_on=days_ago(-90))
-    town.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    town.meets().sheet((TANG, "路不平", "履职问题", "会上")).press()
     hand_over(town, 15)
     first = town.facts().measures_due
-    town.sheet((TANG, "灯不亮", "问题", "票面")).press()
+    town.sheet((TANG, "灯不亮", "履职问题", "票面")).press()
     (asked,) = lines(Todo.objects.filter(kind="outcome.hand_over_further"))
     Tab(signed_in(town.by), asked.url, "day").tick_column("told").enter("day", str(days_ago(2))).press()
     due = measures_due(town.plan, days_ago(2))
@@ -164,7 +164,7 @@ def test_a_late_problem_takes_nobody_from_those_who_have_drawn_up_measures(town)
 
 def test_a_problem_that_came_after_the_closing_is_decided_before_the_seal(town):
     close_list(assessment=town.tang, by=town.by)
-    town.sheet((TANG, "垃圾池没人清理", "问题"), source="comment").press()
+    town.sheet((TANG, "垃圾池没人清理", "履职问题"), source="comment").press()
     for stored in (False, True):
         assert [TANG in line for line in unfinished(town.plan, stored=stored).first if str(DECIDE.title) in line] == [
             True
@@ -185,11 +185,11 @@ def test_a_late_problem_has_the_days_of_the_scheme_from_its_notice(town, stage_e
 
 
 def test_a_notice_counts_from_the_last_letter_before_its_own_day(town):
-    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    town.sheet((TANG, "路不平", "履职问题", "会上")).press()
     hand_over(town, 15)
     measure(town, "路不平", days_ago(-60), town.raised()[0].origin)
     Item.objects.update(made_at=timezone.now() - timedelta(days=10))
-    town.sheet((TANG, "灯不亮", "问题", "会上")).press()
+    town.sheet((TANG, "灯不亮", "履职问题", "会上")).press()
     hand_over(town, 2)
     assert rectify_notice(town.tang).plan_due == measures_due(town.plan, days_ago(15))
     add_item(assessment=town.tang, problem="灯不亮", raised=town.raised()[1].origin, by=town.by)
@@ -200,12 +200,12 @@ def test_a_notice_counts_from_the_last_letter_before_its_own_day(town):
 @pytest.mark.parametrize("source", ["会上", "票面"])
 def test_a_problem_that_awaits_its_further_letter_has_no_deadline(town, source):
     owed = Todo.objects.filter(kind__in=[DECIDE.name, PLAN.name], subject_id=town.tang.pk).values_list("due_on")
-    town.sheet((TANG, "路不平", "问题", source)).press()
+    town.sheet((TANG, "路不平", "履职问题", source)).press()
     hand_over(town, 20)
     reword_raised(assessment=town.tang, origin=town.raised()[0].origin, text="村道失修", by=town.by)
     assert set(owed.all()) == {(measures_due(town.plan, days_ago(20)),)}
     measure(town, "村道失修", days_ago(-60), town.raised()[0].origin)
-    town.sheet((TANG, "灯不亮", "问题", source)).press()
+    town.sheet((TANG, "灯不亮", "履职问题", source)).press()
     assert set(owed.all()) == {(None,)}
     year = town.signed_in(town.by).get(reverse("year_of", args=[town.plan.code])).text
     assert "逾期" not in year.replace("<dt>逾期</dt><dd>0</dd>", "")
@@ -218,7 +218,7 @@ def test_a_problem_that_awaits_its_further_letter_has_no_deadline(town, source):
 
 @pytest.mark.parametrize(("source", "is_told"), [("会上", True), ("票面", True), ("会上", False)])
 def test_setting_aside_keeps_the_words_of_a_letter_and_the_item_can_be_declined(town, source, is_told):
-    town.sheet((TANG, ROAD, "问题", source)).press()
+    town.sheet((TANG, ROAD, "履职问题", source)).press()
     raised, clerk = town.raised()[0], town.signed_in(town.by)
     if is_told:
         hand_over(town, 15)
@@ -236,10 +236,10 @@ def test_setting_aside_keeps_the_words_of_a_letter_and_the_item_can_be_declined(
 
 def test_a_further_letter_after_the_stage_makes_nobody_late(town):
     town.plan.schedule.filter(stage="rectification").update(starts_on=days_ago(20), due_on=days_ago(5))
-    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    town.sheet((TANG, "路不平", "履职问题", "会上")).press()
     hand_over(town, 15)
     measure(town, "路不平", days_ago(-60), town.raised()[0].origin)
-    town.sheet((TANG, "灯不亮", "问题", "会上")).press()
+    town.sheet((TANG, "灯不亮", "履职问题", "会上")).press()
     hand_over(town, 0)
     owed = Todo.objects.filter(kind__in=[DECIDE.name, PLAN.name], subject_id=town.tang.pk)
     assert set(owed.values_list("due_on", flat=True)) == {None}
@@ -249,7 +249,7 @@ def test_a_further_letter_after_the_stage_makes_nobody_late(town):
 def test_what_a_letter_gave_stays_in_every_count_and_a_duplicate_leaves_them(people, signed_in, state):
     town = Town(people, signed_in, ballot_remarks=True)
     opinion(town, "路灯不亮", about=town.tang)
-    town.meets().sheet((TANG, "路不平", "问题", "会上"), *[(TANG, "常停水", "问题", "票面")] * 2).press()
+    town.meets().sheet((TANG, "路不平", "履职问题", "会上"), *[(TANG, "常停水", "履职问题", "票面")] * 2).press()
     *told, twice = (raised.origin for raised in town.raised())
     settle(assessment=town.tang, origin=twice, settlement=Settlement(RaisedState.SET_ASIDE, reason="重复"), by=town.by)
     hand_over(town, 15)
@@ -269,9 +269,9 @@ def text_of(paper):
 
 @pytest.mark.parametrize("source", ["会上", "票面"])
 def test_the_office_is_led_to_a_further_letter_and_prints_no_delivered_one(town, source):
-    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    town.sheet((TANG, "路不平", "履职问题", "会上")).press()
     town.telling().enter("day", str(days_ago(5))).press()
-    town.sheet((TANG, "灯不亮", "问题", source)).press()
+    town.sheet((TANG, "灯不亮", "履职问题", source)).press()
     clerk, letters = town.signed_in(town.by), reverse("papers_of_kind", args=[town.plan.code, "feedback_letter"])
     assert clerk.get("/", follow=True).text.count("送达补充反馈意见书") == 1
     for query, is_all in (({"day": ""}, False), ({"day": days_ago(0)}, False), ({}, True)):
@@ -284,14 +284,14 @@ def test_a_fixed_day_for_plans_is_in_the_letter_and_the_todo(people, signed_in):
     town = Town(people, signed_in, measures_by=f"{day.month}月{day.day}日", sign_off=False)
     town.plan.schedule.filter(stage="rectification").update(due_on=days_ago(-90))
     town.plan.schedule.filter(stage="meeting").update(starts_on=days_ago(40), due_on=days_ago(0))
-    town.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    town.meets().sheet((TANG, "路不平", "履职问题", "会上")).press()
     assert f"制定整改方案，于{day_words(day)}前送" in town.letter()
     hand_over(town, 5)
     assert set(Todo.objects.filter(kind__startswith="rectification.").values_list("due_on", flat=True)) == {day}
 
 
 def test_an_undated_letter_names_no_day_that_its_handover_would_move(town):
-    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    town.sheet((TANG, "路不平", "履职问题", "会上")).press()
     assert "制定整改方案，于收到本意见书之日起15日内送" in town.letter()
     hand_over(town, 5)
     assert f"制定整改方案，于{day_words(measures_due(town.plan, days_ago(5)))}前送" in town.letter()
@@ -315,7 +315,7 @@ def test_later_problems_and_measures_leave_the_notice_and_the_plan_as_they_were(
 
 
 def test_a_late_measure_is_late_in_the_ledger_and_beside_its_opinion(town):
-    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    town.sheet((TANG, "路不平", "履职问题", "会上")).press()
     item = measure(town, "路不平", days_ago(3), town.raised()[0].origin)
     ledger, page = rectify_ledger(town.plan), reverse("moderate_opinions", args=[town.tang.code])
     assert (ledger.items[0].outcome, ledger.made_on) == ("整改中，已逾期", days_ago(2))
@@ -327,7 +327,7 @@ def test_a_late_measure_is_late_in_the_ledger_and_beside_its_opinion(town):
 def test_the_list_of_opinions_gives_raw_words_and_referrals_to_the_office_alone(people, signed_in):
     town = Town(people, signed_in)
     reword_opinion(opinion=opinion(town, "门口漆黑", about=town.tang), text="路灯不亮", by=town.by)
-    town.meets().sheet((TANG, "路不平", "问题", "会上"), (TANG, "欠薪", "问题", "会上")).press()
+    town.meets().sheet((TANG, "路不平", "履职问题", "会上"), (TANG, "欠薪", "履职问题", "会上")).press()
     referral = Settlement(RaisedState.REFERRED, reason="县人社局")
     settle(assessment=town.tang, origin=town.raised()[-1].origin, settlement=referral, by=town.by)
     for who, is_office in ((town.by, True), (people.colleague, False)):
@@ -338,7 +338,7 @@ def test_the_list_of_opinions_gives_raw_words_and_referrals_to_the_office_alone(
 
 
 def test_an_item_whose_remark_was_set_aside_says_so_and_ends_without_a_second_reason(town, people):
-    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    town.sheet((TANG, "路不平", "履职问题", "会上")).press()
     origin = town.raised()[0].origin
     hand_over(town, 15)
     item, aside = measure(town, "路不平", None, origin), Settlement(RaisedState.SET_ASIDE, reason="邻里纠纷")
@@ -352,7 +352,7 @@ def test_an_item_whose_remark_was_set_aside_says_so_and_ends_without_a_second_re
 
 @pytest.mark.parametrize("source", ["会上", "票面"])
 def test_a_listed_problem_that_turns_out_to_be_praise_is_pointed_out(town, source):
-    town.sheet((TANG, ROAD, "问题", source)).press()
+    town.sheet((TANG, ROAD, "履职问题", source)).press()
     raised = town.raised()[0]
     item = measure(town, ROAD, None, raised.origin)
     saved = town.sheet().enter(f"row{raised.key}-nature", "表扬").press()
@@ -368,7 +368,7 @@ def test_the_days_for_feedback_count_from_the_real_meeting(people, signed_in, da
     town = Town(people, signed_in, feedback_days=days, hands_over_letters=True)
     planned = {"starts_on": days_ago(0), "due_on": days_ago(-30)}
     town.plan.schedule.update_or_create(stage="feedback", defaults=planned)
-    town.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    town.meets().sheet((TANG, "路不平", "履职问题", "会上")).press()
     due = last_day_as_told(days_ago(MET - days), days_ago(MET)) if days else planned["due_on"]
     assert {todo.due_on for todo in Todo.objects.filter(kind="outcome.hand_over")} == {due}
     assert any("会后7日内反馈" in row.work for row in implementation_plan(town.plan).schedule) == bool(days)

@@ -240,7 +240,7 @@ def test_the_years_table_counts_only_what_was_listed(people):
 
 def test_a_remark_in_the_hall_has_one_wording_and_its_letter_stays_right(people, signed_in):
     town = Town(people, signed_in).meets()
-    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    town.sheet((TANG, "路不平", "履职问题", "会上")).press()
     town.telling().press()
     sent = text_of(town.facts())
     fill(sheet(signed_in(town.by), "measures", town.plan), "路不平", problem="村道破损").press()

@@ -96,7 +96,7 @@ def hits(who, typed):
 
 def test_the_search_finds_remarks_and_comments_and_raw_words_only_for_the_office(people, signed_in):
     town = Town(people, signed_in).meets()
-    town.sheet((TANG, "我家灌渠堵了", "问题"), source="comment").press()
+    town.sheet((TANG, "我家灌渠堵了", "履职问题"), source="comment").press()
     reword_raised(assessment=town.tang, origin=town.raised()[0].origin, text="灌渠失修", by=town.by)
     VoterRemark.objects.create(assessment=town.tang, text="灌渠的钱呢", state="unread")
     assert [hit.title for hit in hits(town.by, "灌渠")] == ["灌渠失修", "灌渠的钱呢"]

@@ -29,7 +29,7 @@ def _town(people, signed_in, planned=200, **rules):
     for stage in ("feedback", "rectification"):
         days = {"starts_on": days_ago(MET), "due_on": days_ago(-planned)}
         town.plan.schedule.update_or_create(stage=stage, defaults=days)
-    town.meets().sheet((TANG, "路不平", "问题", "会上"), (OTHER, "灯不亮", "问题", "会上")).press()
+    town.meets().sheet((TANG, "路不平", "履职问题", "会上"), (OTHER, "灯不亮", "履职问题", "会上")).press()
     return town
 
 
@@ -163,7 +163,7 @@ def test_a_deadline_beyond_the_limit_is_saved_once_it_is_confirmed(people, signe
 
 def test_a_notice_bears_the_day_of_the_letter_unless_a_problem_came_later(people, signed_in):
     town = _told(_town(people, signed_in, measures_days=30))
-    town.sheet((OTHER, "渠不通", "问题", "会上")).press()
+    town.sheet((OTHER, "渠不通", "履职问题", "会上")).press()
     _measures(town)
     notice = rectify_notice(town.tang)
     assert (notice.made_on, notice.plan_due) == (days_ago(18), _end(18, 30))

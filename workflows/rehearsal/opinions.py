@@ -1,16 +1,17 @@
 """Forty untidy opinions about one deputy, and the office's reading of everybody's."""
 
-from collections import defaultdict
 from itertools import cycle, islice
 from typing import TYPE_CHECKING
 
 from evaluation.base.roster.queries.people import system_membership
-from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
 from evaluation.cycle.opinion.actions.posters import post_opinion
-from evaluation.cycle.opinion.actions.settling import refer_opinion, release_opinions, reword_opinion, set_aside_opinion
+from evaluation.cycle.opinion.actions.settling import refer_opinion, reword_opinion, set_aside_opinion
 from evaluation.cycle.opinion.queries import topics_of_office
-from evaluation.cycle.opinion.states import TO_BE_READ, Nature
-from evaluation.cycle.opinion.topics.proposals import propose_topics
+from evaluation.cycle.opinion.states import DECIDED, TO_BE_READ
+from evaluation.cycle.opinion.topics.proposals import Proposer
+from evaluation.cycle.result.raised.batch import Batch
+from evaluation.cycle.result.raised.gathering import RaisedState
+from evaluation.cycle.result.raised.settling import Settlement
 from workflows.rehearsal.world import World
 
 if TYPE_CHECKING:
@@ -42,7 +43,7 @@ def fill_to_forty(world: World, about: Assessment) -> None:
 
 
 def read_all(about: Assessment, by: Membership) -> None:
-    """Read each opinion as the office does on the sheet: take out who said it, keep the proposed topic, and tick it."""
+    """Read each opinion as the office does on the sheet: take out who said it, keep what is proposed, and tick it."""
     standing = []
     for opinion in about.opinions.filter(state__in=TO_BE_READ).select_related("topic"):
         if opinion.text == ACCUSATION:
@@ -53,14 +54,10 @@ def read_all(about: Assessment, by: Membership) -> None:
             standing.append(opinion)
             if opinion.text == SIGNED:
                 reword_opinion(opinion=opinion, text=UNSIGNED, by=by)
-    proposals, topics = propose_topics(standing, topics_of_office(about.plan.congress_id)), defaultdict(list)
+    proposer = Proposer(topics_of_office(about.plan.congress_id), (), about_deputies=about.plan.is_about_deputies)
+    batch = Batch(about.plan, by)
     for opinion in standing:
-        if opinion.pk in proposals:
-            topics[proposals[opinion.pk].listed].append(opinion)
-    placings = []
-    for members in topics.values():
-        nature = Nature.PROBLEM if any(opinion.is_problem for opinion in members) else Nature.OTHER
-        if title := proposals[members[0].pk].title_for(nature):
-            placings.append(Placing([opinion.pk for opinion in members], nature, title))
-    arrange_opinions(assessment=about, placings=placings, by=by)
-    release_opinions(assessment=about, opinions=standing, by=by)
+        nature = opinion.nature if opinion.nature in DECIDED else proposer.nature_of(opinion.text, has_subject=True)
+        topic = proposer.topic_of(opinion.text, nature)
+        batch.settle(about, opinion, Settlement(RaisedState.PASSED_ON, nature, topic=topic or None))
+    batch.write()

@@ -162,7 +162,7 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
         if name in OF_PROBLEMS or (name.startswith(GOES_ON) and not name.startswith("rectification."))
     ]
     too_late = _("%(waiting)s. Read them first: after sealing they can only be referred or set aside.")
-    unread = [too_late % {"waiting": line} for line in still_waiting(plan.assessments.all())]
+    unread = [too_late % {"waiting": line} for line in still_waiting(plan.assessments.all(), nobody_in=[plan])]
     continuing = [*still_heard(plan), *unread, *_opinions_to_carry(plan), *going_on(plan, reader), *planning, *others]
     return Unfinished(first, running, still_owed(plan) + continuing + _left_undecided(plan), pages)
 
@@ -274,7 +274,6 @@ def without_report(plan: Plan) -> list[str]:
 
 def without_record(plan: Plan) -> list[tuple[str, str]]:
     """Return the title and address of each paper about an event that the archive lacks, as it makes none of them."""
-    """The records of visits and of forums."""
     if not has_step(plan, Stage.OPINIONS):
         return []
     copies = plan.copies_kept.filter(kind__in=("visit_record", "forum_record"))

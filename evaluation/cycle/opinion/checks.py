@@ -4,8 +4,15 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from evaluation.base.core.free_text.submissions import LONGEST
-from evaluation.cycle.opinion.errors import ChannelNotInPlan, CollectionClosed, EmptyText, NotCollected, TooLong
-from evaluation.cycle.opinion.queries import closing_of
+from evaluation.cycle.opinion.errors import (
+    ChannelNotInPlan,
+    CollectionClosed,
+    EmptyText,
+    NotCollected,
+    PlanNotCollecting,
+    TooLong,
+)
+from evaluation.cycle.opinion.queries import closing_of, is_collecting
 from evaluation.cycle.opinion.states import Channel
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.parameters import Rules
@@ -33,14 +40,20 @@ def check_collected(assessment: Assessment) -> None:
         raise CollectionClosed(name=assessment.subject.name, day=day)
 
 
+def check_collecting(plan: Plan) -> None:
+    """Raise PlanNotCollecting unless an opinion about nobody can come in."""
+    if not is_collecting(plan):
+        raise PlanNotCollecting
+
+
 def open_channels(plan: Plan) -> list[str]:
     """Return the channels through which a plan takes opinions: those that it names, and a survey."""
     return [*Rules.of(plan.parameters).channels, Channel.SURVEY.value]
 
 
-def check_channel(assessment: Assessment, channel: str) -> None:
+def check_channel(plan: Plan, channel: str) -> None:
     """Raise ChannelNotInPlan for a channel that the plan does not have."""
-    if channel not in open_channels(assessment.plan):
+    if channel not in open_channels(plan):
         known = Channel(channel).label if channel in Channel.values else channel
         raise ChannelNotInPlan(channel=known)
 

@@ -12,6 +12,20 @@ class NotCollected(Refusal):
     now = _("Contact the office to find out who is reporting this year and how opinions are collected.")
 
 
+class PlanNotCollecting(Refusal):
+    code = "opinion.plan_not_collecting"
+    what = _("This plan takes no more opinions.")
+    why = _("The collection is closed, or the plan is not under way.")
+    now = _("The congress office can reopen the collection until the meeting is ready.")
+
+
+class NeedsSubject(Refusal):
+    code = "opinion.needs_subject"
+    what = _("Nothing was saved.")
+    why = _("A problem of conduct must be about a deputy.")
+    now = _("Enter the name, or choose another kind.")
+
+
 class CollectionClosed(Refusal):
     code = "opinion.collection_closed"
     what = _("Opinion collection for %(name)s closed on %(day)s.")

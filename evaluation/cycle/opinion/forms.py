@@ -1,9 +1,11 @@
 """Forms of the opinion stage."""
 
 import re
-from typing import Any
+from collections.abc import Iterable, Sequence
+from typing import Any, cast
 
 from django import forms
+from django.db.models import QuerySet
 from django.db.models.fields import BLANK_CHOICE_LABEL
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
@@ -18,7 +20,7 @@ from evaluation.base.core.recording import (
     Owner,
     event_day_error,
 )
-from evaluation.base.core.wording import join_sentences
+from evaluation.base.core.wording import join_sentences, labelled
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.base.table_reader.sheets import LARGEST_FILE
@@ -26,9 +28,9 @@ from evaluation.cycle.opinion.checks import open_channels
 from evaluation.cycle.opinion.queries import collectable, collecting
 from evaluation.cycle.opinion.recording import collectors
 from evaluation.cycle.opinion.rules import LONGEST_TITLE, MOST_NAMED
-from evaluation.cycle.opinion.states import DECIDED, Channel
+from evaluation.cycle.opinion.states import ABOUT_NOBODY, DECIDED, NOBODY_IN_PARTICULAR, Channel, Nature
 from evaluation.cycle.opinion.topics.proposing import split_words
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.subjects import subject_name
 
 READERS = _("Read by the office or a reader whom it names. Names and numbers are taken out before the deputy sees it.")
@@ -36,6 +38,7 @@ NO_LONGER = _(
     "Opinion collection for this deputy has closed. Your text is still below. Choose another deputy or contact the "
     "congress office."
 )
+_PUBLIC_OR_NOT = [(nature.value, nature.label) for nature in (Nature.PUBLIC, Nature.PROBLEM)]
 
 
 def _nature_field() -> forms.ChoiceField:
@@ -43,12 +46,35 @@ def _nature_field() -> forms.ChoiceField:
     return forms.ChoiceField(label=_("Kind of opinion"), choices=choices, required=False, widget=forms.RadioSelect)
 
 
+def nobody_in(plan: Plan) -> str:
+    """Return the choice that says that an opinion of this plan concerns no deputy."""
+    return f"{ABOUT_NOBODY}-{plan.code}"
+
+
+class AboutField(forms.ModelChoiceField):  # type: ignore[type-arg]  # it is not generic at run time
+    """Gives the chosen assessment, or the plan if the opinion concerns no deputy."""
+
+    def __init__(self) -> None:
+        super().__init__(Assessment.objects.none(), label=_("About"), error_messages={"invalid_choice": NO_LONGER})
+        self.plans: dict[str, Plan] = {}
+
+    def offer(self, about: QuerySet[Assessment], names: Iterable[tuple[object, object]], plans: Sequence[Plan]) -> None:
+        """Offer these names, and then nobody in each of the plans."""
+        self.queryset, self.plans = about, {nobody_in(plan): plan for plan in plans}
+        nobody = [
+            (choice, labelled(plan.title, str(NOBODY_IN_PARTICULAR)) if len(plans) > 1 else NOBODY_IN_PARTICULAR)
+            for choice, plan in self.plans.items()
+        ]
+        self.choices = [*names, *nobody]
+
+    def to_python(self, value: Any) -> Any:
+        return self.plans.get(str(value)) or super().to_python(value)
+
+
 class OpinionForm(forms.Form):
     """One opinion as it was heard; there is no field for who said it."""
 
-    assessment = forms.ModelChoiceField(
-        label=_("About"), queryset=Assessment.objects.none(), error_messages={"invalid_choice": NO_LONGER}
-    )
+    assessment = AboutField()
     channel = forms.ChoiceField(label=_("Collection channel"), widget=forms.RadioSelect)
     heard_on = DayField(label=_("Date"))
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
@@ -70,12 +96,12 @@ class OpinionForm(forms.Form):
         super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
         plans = collecting(by)
         about = collectable(by, plans)
-        self.fields["assessment"].queryset = about  # type: ignore[attr-defined]
         # names alone: a county's thousand deputies need not be loaded whole to fill a list
         found = list(about.values_list("pk", "plan", subject_name()))
         names = [(pk, name) for pk, _plan, name in found]
-        self.fields["assessment"].choices = lambda: [("", BLANK_CHOICE_LABEL), *names]  # type: ignore[attr-defined]
         here = {plan for _pk, plan, _name in found}
+        field = cast("AboutField", self.fields["assessment"])
+        field.offer(about, [("", BLANK_CHOICE_LABEL), *names], [plan for plan in plans if plan.pk in here])
         named = {channel for plan in plans if plan.pk in here for channel in open_channels(plan)}
         self.fields["channel"].choices = [c for c in Channel.choices if c[0] in named and c[0] != Channel.WEB]  # type: ignore[attr-defined]
         self.fields["heard_on"].initial = timezone.localdate
@@ -112,11 +138,9 @@ class ListForm(forms.Form):
 
 
 class PostForm(SentOnceForm):
-    """The anonymous form: the opinion, and about whom if the poster stands for several."""
+    """The anonymous form: the opinion, and about whom if the poster stands for several. It may be about nobody."""
 
-    assessment = forms.ModelChoiceField(
-        label=_("About"), queryset=Assessment.objects.none(), error_messages={"invalid_choice": NO_LONGER}
-    )
+    assessment = AboutField()
     text = LongTextField(
         label=_("Your opinion"),
         longest=LONGEST,
@@ -125,16 +149,18 @@ class PostForm(SentOnceForm):
     )
     nature = _nature_field()
 
-    def __init__(self, *args: object, about: list[Assessment], **kwargs: object) -> None:
+    def __init__(self, *args: object, about: list[Assessment], plan: Plan | None = None, **kwargs: object) -> None:
         super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
-        field = self.fields["assessment"]
-        if len(about) <= MOST_NAMED:
-            field.widget, field.empty_label = forms.RadioSelect(), None  # type: ignore[attr-defined]
-        field.queryset = Assessment.objects.filter(pk__in=[a.pk for a in about]).select_related("mandate__deputy")  # type: ignore[attr-defined]
-        field.label_from_instance = lambda a: a.subject.public_name  # type: ignore[attr-defined]
+        field = cast("AboutField", self.fields["assessment"])
+        names: list[tuple[object, object]] = [(subject.pk, subject.subject.public_name) for subject in about]
         if len(about) == 1:
-            field.initial = about[0]
-            field.widget = forms.HiddenInput()
+            field.initial, field.widget = about[0], forms.HiddenInput()
+        elif len(about) <= MOST_NAMED:
+            field.widget = forms.RadioSelect()
+        else:
+            names.insert(0, ("", BLANK_CHOICE_LABEL))
+        offered = Assessment.objects.filter(pk__in=[subject.pk for subject in about]).select_related("mandate__deputy")
+        field.offer(offered, names, [plan] if plan and len(about) > 1 else [])
 
 
 class OwnTopicForm(forms.Form):
@@ -142,7 +168,15 @@ class OwnTopicForm(forms.Form):
         label=_("Topic"),
         max_length=LONGEST_TITLE,
         widget=forms.TextInput(attrs={"list": "topic-titles"}),
-        help_text=_("Choose a usual topic, or enter a new one. It is proposed as the title of the group."),
+        help_text=_("Choose a usual topic, or enter a new one."),
+    )
+    is_public = forms.TypedChoiceField(
+        label=_("Kind of opinion"),
+        choices=[("", _("As in the list; a new topic is a public matter")), *_PUBLIC_OR_NOT],
+        coerce=lambda nature: nature == Nature.PUBLIC,
+        empty_value=None,
+        required=False,
+        widget=forms.RadioSelect,
     )
     words = forms.CharField(
         label=_("Everyday words"), max_length=LONGEST, help_text=_("Separate with spaces or commas.")

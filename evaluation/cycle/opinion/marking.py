@@ -3,13 +3,12 @@
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from django.db.models import Q
 from django.utils.translation import pgettext_lazy
 
 from evaluation.base.core.free_text.marks import Mark, marks_in
 from evaluation.base.roster.models import VoterRep
 from evaluation.cycle.opinion.rules import doubts_about
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment, Plan
 
 _WHY_MARKED = {
     "name": pgettext_lazy("marked", "a name"),
@@ -42,26 +41,27 @@ class Marking:
 
 
 class Marker:
-    """Marks the opinions about one subject. It knows the voter delegates near the subject by name."""
+    """Marks the opinions about some subjects, or about nobody. It knows the voter delegates near them by name."""
 
-    def __init__(self, assessment: Assessment, delegates: Collection[tuple[int | None, str]] | None = None) -> None:
-        """`delegates`: (group, name) of voter delegates, if they are read already."""
-        self.subject = assessment.subject.plain_name
-        delegates = _delegates_near([assessment]) if delegates is None else delegates
-        self.names = {name for group, name in delegates if group in {assessment.group_id, None}}
+    def __init__(
+        self,
+        plan: Plan,
+        about: Collection[Assessment | None],
+        delegates: Collection[tuple[int | None, str]] | None = None,
+    ) -> None:
+        """`delegates` is what `delegates_in` returns, if that is read already."""
+        subjects = list(filter(None, about))
+        # each of several deputies would read what is said of the others
+        self.unmarked = [subjects[0].subject.plain_name] if len(subjects) == 1 else []
+        near = {None, *(subject.group_id for subject in subjects)}
+        delegates = delegates_in(plan) if delegates is None else delegates
+        self.names = {name for group, name in delegates if group in near or not subjects}
 
     def __call__(self, text: str) -> Marking:
         listed = [name for name in self.names if name in text]
-        return Marking(tuple(marks_in(text, listed, [self.subject])), tuple(doubts_about(text)))
+        return Marking(tuple(marks_in(text, listed, self.unmarked)), tuple(doubts_about(text)))
 
 
-def markers_of(assessments: Collection[Assessment]) -> dict[Assessment, Marker]:
-    """For several subjects of one congress, in one query."""
-    delegates = _delegates_near(assessments)
-    return {assessment: Marker(assessment, delegates) for assessment in assessments}
-
-
-def _delegates_near(assessments: Collection[Assessment]) -> list[tuple[int | None, str]]:
-    near = Q(group__in={assessment.group_id for assessment in assessments}) | Q(group=None)
-    congresses = {assessment.plan.congress_id for assessment in assessments}
-    return list(VoterRep.objects.filter(near, congress__in=congresses).values_list("group", "name"))
+def delegates_in(plan: Plan) -> list[tuple[int | None, str]]:
+    """Return the group and the name of each voter delegate of the plan's congress."""
+    return list(VoterRep.objects.filter(congress=plan.congress_id).values_list("group", "name"))

@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.codes import CodeField
 from evaluation.base.roster.models import Congress, Constituency, Membership
-from evaluation.cycle.opinion.states import TO_BE_READ, Channel, Nature, OpinionState
+from evaluation.cycle.opinion.states import NOBODY_IN_PARTICULAR, TO_BE_READ, Channel, Nature, OpinionState, nature_of
 from evaluation.cycle.plan.models import Assessment, Closing, Plan
 
 
@@ -17,7 +17,10 @@ class CollectionClosing(Closing):
 
 
 class OpinionTopic(models.Model):
-    """A topic that groups similar opinions about one deputy. It is one row of the summary table (征求意见汇总表)."""
+    """A group of similar opinions about one deputy, with the title under which they were passed on.
+
+    It is one row of the summary table (征求意见汇总表). `topics/grouping.py` says when a group is formed.
+    """
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="topics")
     title = models.CharField(_("title"), max_length=200)
@@ -88,6 +91,14 @@ class Opinion(models.Model):
         return self.assessment.plan if self.assessment else cast("Plan", self.in_plan)
 
     @property
+    def plan_id(self) -> int:
+        return self.assessment.plan_id if self.assessment else cast("int", self.in_plan_id)
+
+    @property
+    def subject_name(self) -> str:
+        return self.assessment.subject.name if self.assessment else str(NOBODY_IN_PARTICULAR)
+
+    @property
     def own_words(self) -> str:
         """Return the voter's original wording. Only the office and the holder of the private code may see it."""
         return self.original or self.text
@@ -102,15 +113,13 @@ class Opinion(models.Model):
         return self.state in TO_BE_READ
 
     @property
+    def is_released(self) -> bool:
+        return self.state == OpinionState.KEPT
+
+    @property
     def nature(self) -> Nature:
         """Return its kind. One that was released without a decision is a general opinion."""
-        if self.is_problem:
-            return Nature.PROBLEM
-        if self.is_public:
-            return Nature.PUBLIC
-        if self.is_waiting and self.is_praise is None:
-            return Nature.UNDECIDED
-        return Nature.PRAISE if self.is_praise else Nature.OTHER
+        return nature_of(self, is_undecided=self.is_waiting and self.is_praise is None)
 
     @property
     def outcome(self) -> OpinionState:
@@ -129,6 +138,7 @@ class OwnTopic(models.Model):
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="+", db_index=False)
     title = models.CharField(max_length=200)
     words = models.TextField()  # keywords, separated by spaces
+    is_public = models.BooleanField(null=True, blank=True)  # None: as the built-in topic says; a new topic is public
 
     class Meta:
         ordering = ["pk"]

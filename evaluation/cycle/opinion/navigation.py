@@ -17,7 +17,7 @@ from evaluation.base.core.tables import LONGEST, word_filter
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.queries import in_raw_words, read_by, reviewed_by, visible_to
+from evaluation.cycle.opinion.queries import LATEST_FIRST, in_raw_words, read_by, reviewed_by, visible_to
 from evaluation.cycle.plan.states import Stage
 
 
@@ -26,16 +26,16 @@ def search(by: Membership, typed: str) -> QuerySet[Opinion]:
     opinions = matching.select_related("assessment__mandate__deputy")
     followed = read_by(by).filter(pk=OuterRef("assessment")) & reviewed_by(by)
     opinions = opinions.annotate(is_followed=Exists(followed))
-    return opinions.order_by("-assessment__plan__year", "-pk")  # by id alone, a whole city would be read
+    return opinions.order_by(*LATEST_FIRST)
 
 
 def hit(opinion: Opinion) -> Hit:
     """It leads the office to the page that follows it to its end, and anybody else to the list."""
-    if getattr(opinion, "is_followed", False):
+    if opinion.assessment and getattr(opinion, "is_followed", False):
         page = reverse("moderate_opinions", args=[opinion.assessment.code])
     else:
         page = reverse("list_opinions", query={"q": opinion.text[:LONGEST]})
-    return Hit(Truncator(opinion.text).chars(60), page, opinion.assessment.subject.name)
+    return Hit(Truncator(opinion.text).chars(60), page, opinion.subject_name)
 
 
 COLLECTORS = {Role.ORGANISER, Role.GROUP_LEADER, Role.COLLECTOR}

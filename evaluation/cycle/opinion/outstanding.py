@@ -9,7 +9,8 @@ from django.utils.translation import gettext as _
 from evaluation.base.core.wording import join_words, labelled
 from evaluation.cycle.opinion.models import OpinionPoster
 from evaluation.cycle.opinion.queries import not_closed, waiting
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.opinion.states import NOBODY_IN_PARTICULAR
+from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.plan.subjects import subject_name
 
@@ -18,9 +19,13 @@ def outstanding(assessments: Collection[Assessment]) -> list[str]:
     return [*still_waiting(assessments), *still_collecting(assessments)]
 
 
-def still_waiting(assessments: Iterable[Assessment]) -> list[str]:
-    names = list(waiting().filter(assessment__in=assessments).values_list(subject_name("assessment__"), flat=True))
-    return _naming(_("Opinions waiting: %(count)s") % {"count": len(names)}, names)
+def still_waiting(assessments: Iterable[Assessment], nobody_in: Collection[Plan] = ()) -> list[str]:
+    """`nobody_in`: the plans whose opinions about nobody count too."""
+    unread = waiting().filter(Q(assessment__in=assessments) | Q(in_plan__in=nobody_in))
+    rows = list(unread.values_list("pk", "joint_code", "in_plan", subject_name("assessment__")))
+    names = [str(NOBODY_IN_PARTICULAR) if in_plan else name for _pk, _joint, in_plan, name in rows]
+    count = len({joint_code or pk for pk, joint_code, _plan, _name in rows})
+    return _naming(_("Opinions waiting: %(count)s") % {"count": count}, names)
 
 
 def still_collecting(assessments: Iterable[Assessment]) -> list[str]:

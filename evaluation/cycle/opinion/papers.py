@@ -4,15 +4,15 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from datetime import date
 from functools import partial
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from documents.facts import ForumRecord, OpinionForm, SpeechRow, VisitRecord
 from documents.speaking import in_chinese
-from evaluation.base.core.free_text.marks import marks_in
-from evaluation.base.core.free_text.personal_details import MASK, masked
+from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.queries import released, released_about
+from evaluation.cycle.opinion.queries import in_plans, released, released_about
 from evaluation.cycle.opinion.states import Channel, OpinionState
 from evaluation.cycle.opinion.topics.proposing import topic_list
 from evaluation.cycle.plan.models import Assessment, Plan
@@ -22,8 +22,6 @@ from evaluation.cycle.plan.states import Stage
 
 if TYPE_CHECKING:
     from evaluation.base.roster.models import Membership
-
-PLACE_NAME = 3  # characters in a row that can name a place
 
 
 def channel_words(channel: str) -> str:
@@ -73,19 +71,10 @@ def _who_heard(opinions: list[Opinion]) -> str:
     return by.user.name
 
 
-def _hides_home(opinion: Opinion) -> bool:
-    """Whether the office took out where the voter lives. The place of a visit would give it back."""
-    said = opinion.original
-    homes = (mark for mark in marks_in(said) if mark.kind in {"address", "description"})
-    return any(said[mark.start : mark.end] not in opinion.text for mark in homes)
-
-
 def _place_words(place: str, opinions: list[Opinion]) -> str:
-    """Without what the office took out of the opinions that were heard there."""
-    runs = {place[start : start + PLACE_NAME] for start in range(len(place) - PLACE_NAME + 1)}
-    hidden = [run for run in runs if any(run in each.original and run not in each.text for each in opinions)]
-    marked = [place[mark.start : mark.end] for mark in marks_in(place)]
-    return masked(place, [*hidden, *marked])
+    """Leave the place open if the office has reworded an opinion heard there: it could give back what was taken out."""
+    is_reworded = any(without_numbers(opinion.own_words) != opinion.text for opinion in opinions)
+    return "" if is_reworded else without_numbers(place)
 
 
 def visits_of(assessment: Assessment) -> list[list[Opinion]]:
@@ -105,7 +94,7 @@ def visit_record(assessment: Assessment, statements: list[Opinion]) -> VisitReco
         made_on=statements[0].heard_on,
         **about(assessment),
         on=statements[0].heard_on,
-        place=MASK if place and any(map(_hides_home, statements)) else _place_words(place, statements),
+        place=_place_words(place, statements),
         collector=_who_heard(statements),
         visited="选民",
         opinions=tuple(opinion.text for opinion in statements),
@@ -117,7 +106,7 @@ def forums_held(plan: Plan) -> list[tuple[str, Callable[[], ForumRecord]]]:
 
     Who presided and how many came is nobody's entry: both are left open for the pen.
     """
-    at_forums = released().filter(assessment__plan=plan, channel=Channel.FORUM, collector__isnull=False)
+    at_forums = released().filter(in_plans([plan]), channel=Channel.FORUM, collector__isnull=False)
     at_forums = at_forums.select_related("assessment__mandate__deputy", "collector__user")
     forums: dict[tuple[date, str, Membership], list[Opinion]] = {}
     for opinion in at_forums.order_by("heard_on", "place", "pk"):
@@ -130,17 +119,20 @@ def forums_held(plan: Plan) -> list[tuple[str, Callable[[], ForumRecord]]]:
 
 
 def _forum(plan: Plan, day: date, place: str, statements: list[Opinion]) -> ForumRecord:
-    names = [opinion.assessment.subject.name for opinion in statements]
-    several = len(set(names)) > 1
+    said: dict[object, list[Opinion]] = {}
+    for opinion in statements:
+        said.setdefault((opinion.joint_code or opinion.pk, opinion.text), []).append(opinion)
+    about = [[row.assessment.subject.name for row in rows if row.assessment] for rows in said.values()]
+    several = any(names != about[0] for names in about)
     return ForumRecord(
         round=round_of(plan),
         made_on=day,
         on=day,
         place=_place_words(place, statements),
         recorder=_who_heard(statements),
-        concerning="、".join(dict.fromkeys(names)),
+        concerning="、".join(dict.fromkeys(chain.from_iterable(about))),
         speeches=tuple(
-            SpeechRow(speaker="与会群众", text=f"关于{name}：{opinion.text}" if several else opinion.text)
-            for name, opinion in zip(names, statements, strict=True)
+            SpeechRow(speaker="与会群众", text=f"关于{'、'.join(names)}：" * bool(several and names) + rows[0].text)
+            for names, rows in zip(about, said.values(), strict=True)
         ),
     )

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from typing import Any, NamedTuple
 
 from django.db.models import Exists, Expression, F, Max, OuterRef, Q, QuerySet
+from django.db.models.functions import Coalesce
 
 from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.tables import number_of, word_filter
@@ -29,12 +30,13 @@ from evaluation.cycle.plan.transitions import in_open_year
 
 ARCHIVED = (PlanState.SEALED, PlanState.FINISHED)
 CARRIED = Q(is_imported=True, collector=None)  # copied from the year in which the deputy did not report
+LATEST_FIRST = (Coalesce("assessment__plan__year", "in_plan__year").desc(), "-pk")  # by ID alone, a city would be read
 SETTLED_AFTER_SEALING = ~Q(later_state="")
 _PUT_OFF = Q(
     assessment__mandate__isnull=False,
     assessment__participation__in=(Participation.DEFERRED, Participation.REPLACED),
     state__in=(OpinionState.KEPT, *TO_BE_READ),
-)
+) & ~Q(is_public=True, state=OpinionState.KEPT)  # a public matter is dealt with in its own year
 TO_CARRY = _PUT_OFF & ~SETTLED_AFTER_SEALING
 
 
@@ -42,6 +44,16 @@ def opinions() -> QuerySet[Opinion]:
     """Opinions with what a line about one needs, in one query; a plan's rules are long and no line shows them."""
     lines = Opinion.objects.select_related("assessment__mandate__deputy", "assessment__plan", "topic")
     return lines.defer("assessment__plan__parameters")
+
+
+def in_plans(plans: Collection[Plan] | QuerySet[Plan]) -> Q:
+    """Select the opinions of these plans, about a deputy or about nobody."""
+    return Q(assessment__in=Assessment.objects.filter(plan__in=plans).order_by()) | Q(in_plan__in=plans)
+
+
+def plan_is(*states: str) -> Q:
+    """Select the opinions whose plan is in one of these states."""
+    return Q(assessment__plan__state__in=states) | Q(in_plan__state__in=states)
 
 
 def released() -> QuerySet[Opinion]:
@@ -67,7 +79,13 @@ def raw_reader(by: Membership) -> Q:
 
 def handler(by: Membership) -> Q:
     """Return the opinions that this person may pass on or hold back: a reviewer only those that they typed."""
-    return of(raw_reader)(by) | of(reviewer)(by) & Q(collector=by.pk)
+    return of(raw_reader)(by) | of(reviewer)(by) & Q(collector=by.pk) | _handler_without_subject(by)
+
+
+def _handler_without_subject(by: Membership) -> Q:
+    if by.role == Role.ORGANISER:
+        return Q(in_plan__congress=by.congress_id)
+    return Q(in_plan__isnull=False, collector=by.pk) if by.role == Role.GROUP_LEADER else NOBODY
 
 
 def visible_to(by: Membership, plan: Plan | None = None) -> QuerySet[Opinion]:
@@ -76,8 +94,8 @@ def visible_to(by: Membership, plan: Plan | None = None) -> QuerySet[Opinion]:
     Deputies and reviewers read the summary table, without channel, date and collector. Of those who are evaluated
     with them, the office's own people see what is released.
     """
-    inside = opinions().filter(assessment__plan__congress_id=by.congress_id)
-    inside = inside.filter(assessment__plan=plan) if plan else inside
+    plans = Plan.objects.filter(congress=by.congress_id).order_by()
+    inside = opinions().filter(in_plans(plans.filter(pk=plan.pk) if plan else plans))
     if not is_no_subject(by):
         inside = inside.filter(
             ~of(oneself)(by), Q(state=OpinionState.KEPT) | Q(collector_id=by.pk) | ~of(interested)(by)
@@ -102,7 +120,8 @@ def read_by(by: Membership) -> QuerySet[Assessment]:
 
 def in_raw_words(by: Membership, typed: str) -> Q:
     """Select the reworded opinions whose own words hold these, as far as this person reads raw words."""
-    return word_filter("original__icontains", typed) & Q(Exists(read_by(by).filter(pk=OuterRef("assessment"))))
+    is_read = Q(Exists(read_by(by).filter(pk=OuterRef("assessment")))) | _handler_without_subject(by)
+    return word_filter("original__icontains", typed) & is_read
 
 
 def reviewed_by(by: Membership) -> QuerySet[Assessment]:
@@ -119,11 +138,8 @@ def next_after(by: Membership, assessment: Assessment) -> Assessment | None:
 
 def waiting_for(by: Membership) -> QuerySet[Opinion]:
     """What this person can read and decide on now, also if the year was sealed or the deputy has left its list."""
-    return waiting().filter(
-        handler(by),
-        ~of(interested)(by),
-        assessment__plan__state__in=(PlanState.RUNNING, *ARCHIVED),
-    )
+    open_plans = Plan.objects.filter(congress=by.congress_id, state__in=(PlanState.RUNNING, *ARCHIVED)).order_by()
+    return waiting().filter(in_plans(open_plans), handler(by), ~of(interested)(by))
 
 
 def _moderator(by: Membership) -> Q:
@@ -191,7 +207,7 @@ def _besides(title: str, texts: Iterable[str]) -> list[str]:
 
 def topics_of_office(congress_id: int) -> TopicList:
     """The usual topics, with what this congress has added."""
-    return topic_list(tuple(OwnTopic.objects.filter(congress=congress_id).values_list("title", "words")))
+    return topic_list(tuple(OwnTopic.objects.filter(congress=congress_id).values_list("title", "words", "is_public")))
 
 
 def is_cited(rows: QuerySet[Any]) -> bool:
@@ -334,7 +350,7 @@ def open_poster(code: str) -> OpinionPoster | None:
 
 def recent_posts(poster: OpinionPoster, day: date) -> int:
     """How many opinions came in over one poster on one day: many at once are a flood."""
-    found = Opinion.objects.filter(assessment__plan=poster.plan, channel="web", heard_on=day)
+    found = Opinion.objects.filter(in_plans([poster.plan]), channel="web", heard_on=day)
     if poster.assessment_id:
         found = found.filter(assessment_id=poster.assessment_id)
     return found.count()

@@ -4,9 +4,10 @@ from django.db.models import Q, QuerySet
 
 from evaluation.base.core.recording import THE_OFFICE, Owner, Recordable
 from evaluation.base.roster.models import Membership
+from evaluation.base.roster.relations import staff
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.queries import visible_to
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.recording import recorder
 
 
@@ -22,8 +23,13 @@ def _collectors_about(assessment: Assessment) -> list[Owner]:
     return [THE_OFFICE, *map(Owner.of_member, members.exclude(pk__in=assessment.subject.accounts))]
 
 
+def _collectors_in(plan: Plan) -> list[Owner]:
+    return [THE_OFFICE, *map(Owner.of_member, collectors(plan.congress_id))]
+
+
 def _deputy_name(assessment: Assessment) -> str:
     return assessment.subject.name
 
 
 FOR_COLLECTOR = Recordable(recorder, _collectors_about, visible_to, _deputy_name, private=True)
+FOR_ANY_COLLECTOR = Recordable(staff(Role.ORGANISER), _collectors_in, visible_to, private=True)

@@ -1,3 +1,5 @@
+from typing import Protocol
+
 from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
@@ -11,6 +13,10 @@ class Channel(TextChoices):
     WEB = "web", _("Anonymous web form")
     MEETING = "meeting", _("At the meeting")
     SURVEY = "survey", pgettext_lazy("a channel", "Survey")
+
+
+NOBODY_IN_PARTICULAR = _("No deputy")  # in place of a name
+ABOUT_NOBODY = "none"  # in place of the code of an assessment, in addresses and forms
 
 
 class OpinionState(TextChoices):
@@ -35,15 +41,40 @@ class Nature(TextChoices):
 
 
 DECIDED = (Nature.PROBLEM, Nature.PUBLIC, Nature.OTHER, Nature.PRAISE)
-# what an office's own table may call them
+# words that call an opinion a problem, and do not say whose it is
+ANY_PROBLEM = (
+    *("问题", "反映问题", "存在问题", "批评", "批评意见", "不足"),
+    *("建议", "意见建议", "批评建议", "问题建议", "问题和建议", "问题或建议"),
+)
+# what an office's own table may call the kinds
 NATURE_WORDS = {
-    **dict.fromkeys(("问题", "反映问题", "存在问题", "批评", "批评意见", "不足"), Nature.PROBLEM.value),
-    **dict.fromkeys(("建议", "意见建议", "批评建议", "问题建议", "问题和建议", "问题或建议"), Nature.PROBLEM.value),
-    **dict.fromkeys(("履职问题", "代表履职问题"), Nature.PROBLEM.value),
+    **dict.fromkeys((*ANY_PROBLEM, "履职问题", "代表履职问题"), Nature.PROBLEM.value),
     **dict.fromkeys(("公共事项", "公共事务", "民生事项", "民生问题"), Nature.PUBLIC.value),
     **dict.fromkeys(("一般意见", "意见", "其他", "其他意见"), Nature.OTHER.value),
     **dict.fromkeys(("表扬", "肯定", "肯定性意见"), Nature.PRAISE.value),
 }
+
+
+class Sorted(Protocol):
+    """An opinion, a remark in the hall or a comment on a ballot, as far as its kind goes."""
+
+    @property
+    def is_problem(self) -> bool: ...
+    @property
+    def is_public(self) -> bool: ...
+    @property
+    def is_praise(self) -> bool | None: ...
+
+
+def nature_of(row: Sorted, *, is_undecided: bool) -> Nature:
+    """Return the kind that these fields say. `is_undecided` tells an unstated kind from a general opinion."""
+    if row.is_problem:
+        return Nature.PROBLEM
+    if row.is_public:
+        return Nature.PUBLIC
+    if row.is_praise:
+        return Nature.PRAISE
+    return Nature.UNDECIDED if is_undecided else Nature.OTHER
 
 
 def fields_of(nature: str) -> dict[str, bool]:

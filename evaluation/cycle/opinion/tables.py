@@ -23,7 +23,8 @@ if TYPE_CHECKING:
 
 def _page_of_subject(record: Opinion) -> str | None:
     """It says what became of the opinion. The view notes whether the reader may open it."""
-    return reverse("moderate_opinions", args=[record.assessment.code]) if getattr(record, "is_reviewed", None) else None
+    about = record.assessment
+    return reverse("moderate_opinions", args=[about.code]) if about and getattr(record, "is_reviewed", None) else None
 
 
 class OpinionsTable(Table):
@@ -45,7 +46,7 @@ class OpinionsTable(Table):
     )
     title = _("Opinions collected")
     search = "text__icontains", *subject_search("assessment__", spelt=False)
-    name = SubjectColumn(_("About"), "assessment__", linkify=_page_of_subject)
+    name = SubjectColumn(_("About"), "assessment__", linkify=_page_of_subject, empty_values=())
     channel = Column(_("Collection channel"), order_by="channel")
     heard_on = Column(_("Date"), order_by="heard_on")
     place = Column(_("Place"), visible=False)
@@ -55,6 +56,9 @@ class OpinionsTable(Table):
 
     def search_filter(self, typed: str) -> Q:
         return super().search_filter(typed) | in_raw_words(cast("MemberRequest", self.request).membership, typed)
+
+    def render_name(self, record: Opinion) -> str:
+        return record.subject_name
 
     def render_text(self, value: str) -> str:
         return Truncator(value).chars(80)

@@ -2,6 +2,7 @@ from django.urls import path
 
 from evaluation.cycle.result.follow_up import views as follow_up
 from evaluation.cycle.result.own_steps.views import own_step
+from evaluation.cycle.result.raised.ranking_page import ranked_topics
 from evaluation.cycle.result.raised.views import opinion_sheet
 from evaluation.cycle.result.second_report import views as second_report
 from evaluation.cycle.result.telling import views as telling
@@ -9,6 +10,7 @@ from evaluation.cycle.result.views import decisions, hall_count, joint_file, one
 
 urlpatterns = [
     path("opinions/of/<slug:code>/", opinion_sheet, name="opinion_sheet"),
+    path("opinions/of/<slug:code>/topics/", ranked_topics, name="ranked_topics"),
     path("results/", results.list_results, name="list_results"),
     path("results/<slug:code>/", one_result.result, name="result"),
     path("results/<slug:code>/feedback/", one_result.feed_back, name="feed_back"),

@@ -20,6 +20,7 @@ my_opinions        GET    200     200    200    200    200   200     200    200 
 moderate_opinions      GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 opinion_sheet      GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 opinion_sheet      POST   422     422    404    404    404   404     404    404    404   | 404    404   404    | in
+ranked_topics      GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 make_plan_poster   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 opinion_survey     GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 show_reports       POST   set     403    404    404    404   404     404    404    404   | 404    404   404    | in
@@ -56,7 +57,10 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         code,
     )
     return about | {
-        **{name: {"code": plan.code} for name in ("opinion_sheet", "make_plan_poster", "opinion_survey")},
+        **{
+            name: {"code": plan.code}
+            for name in ("opinion_sheet", "make_plan_poster", "opinion_survey", "ranked_topics")
+        },
         "show_reports": {"code": poster.code},
         "report_for_voters": {"code": poster.code, "number": assessment.pk},
         "poster": {"code": poster.code},

@@ -109,7 +109,7 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
             "doubted": may_be_another_paper(plan),
             "to_word": stale.exclude(state=ItemState.CARRIED_OVER).select_related("assessment__mandate__deputy"),
             "word_them": WORD.title,
-            "unread": count_waiting(read_by(request.membership).filter(plan=plan)),
+            "unread": count_waiting(read_by(request.membership).filter(plan=plan), [plan.pk]),
             "apart": meetings_apart(plan),
             "has_stale_figures": HAS_STALE_FIGURES.answer(plan),
             "addressee": proposed["addressee"],

@@ -45,6 +45,7 @@ from evaluation.cycle.meeting.transitions import (
     WORD_HOST,
 )
 from evaluation.cycle.meeting.wording import WORDING, step_label, unknown_placeholders
+from evaluation.cycle.opinion.states import fields_of
 from voting.actions.certify_poll import delete_pins
 from voting.states import State
 
@@ -200,7 +201,7 @@ def add_remark(
     text: str,
     raised_by: str = "",
     answer: str = "",
-    is_problem: bool = False,
+    nature: str = "",
     by: Membership,
 ) -> Logged[Remark]:
     """Write down a question, a comment or a remark of the leadership about one deputy. Raises EmptyRemark."""
@@ -212,8 +213,8 @@ def add_remark(
         text=text.strip(),
         raised_by=raised_by.strip(),
         answer=answer.strip(),
-        is_problem=is_problem,
         by=by,
+        **fields_of(nature),
     )
     return Logged(remark, about=remark)
 
@@ -224,18 +225,20 @@ def change_remark(
     remark: Remark,
     text: str,
     answer: str = "",
-    is_problem: bool = False,
+    nature: str = "",
     raised_by: str | None = None,
     kind: str = "",
     by: Membership,
 ) -> Logged[Remark]:
-    """Correct a line of the minutes, or mark it as a problem. Raises EmptyRemark."""
+    """Correct a line of the minutes, or say what kind of opinion it is. Raises EmptyRemark."""
     if not text.strip():
         raise EmptyRemark
-    remark.text, remark.answer, remark.is_problem = text.strip(), answer.strip(), is_problem
+    remark.text, remark.answer = text.strip(), answer.strip()
+    for name, value in fields_of(nature).items():
+        setattr(remark, name, value)
     remark.raised_by = remark.raised_by if raised_by is None else raised_by.strip()
     remark.kind = kind or remark.kind
-    remark.save(update_fields=["text", "answer", "is_problem", "raised_by", "kind"])
+    remark.save(update_fields=["text", "answer", "raised_by", "kind", *fields_of(nature)])
     return Logged(remark)
 
 

@@ -19,6 +19,7 @@ from evaluation.cycle.meeting.models import DETAIL_NAMES, Attendee, Meeting, on_
 from evaluation.cycle.meeting.precedent import propose_again
 from evaluation.cycle.meeting.recorded import proposed_title
 from evaluation.cycle.meeting.states import Capacity, Presence, RemarkKind
+from evaluation.cycle.opinion.states import DECIDED, Nature
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.queries import schedule_of
@@ -213,6 +214,11 @@ class ScrutineerForm(forms.Form):
         return data
 
 
+def _nature_field() -> forms.ChoiceField:
+    choices = [(nature.value, nature.label) for nature in DECIDED]
+    return forms.ChoiceField(label=_("Kind of opinion"), choices=choices, initial=Nature.OTHER.value, required=False)
+
+
 class RemarkForm(forms.Form):
     """One line of the minutes."""
 
@@ -224,7 +230,7 @@ class RemarkForm(forms.Form):
         widget=forms.Textarea(attrs={"rows": 2}),
     )
     answer = LongTextField(label=_("Answer"), required=False, widget=forms.Textarea(attrs={"rows": 2}))
-    is_problem = forms.BooleanField(label=_("Problem needing rectification"), required=False)
+    nature = _nature_field()
 
 
 class StepRemarkForm(RemarkForm):
@@ -247,7 +253,7 @@ class AnswerForm(forms.Form):
 
     text = LongTextField(label=_("What was said"), required=False)
     answer = LongTextField(label=_("Answer"), required=False)
-    is_problem = forms.BooleanField(label=_("Problem needing rectification"), required=False)
+    nature = _nature_field()
 
 
 class LeaveForm(forms.Form):

@@ -25,7 +25,7 @@ from evaluation.cycle.meeting.states import (
     SpeechKind,
     VotingBy,
 )
-from evaluation.cycle.opinion.states import OpinionState
+from evaluation.cycle.opinion.states import TO_BE_READ, Nature, OpinionState, nature_of
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.parties import own_word_for_voters
 from evaluation.cycle.plan.states import Delivery
@@ -354,6 +354,10 @@ class Remark(models.Model):
     @cached_property
     def meeting(self) -> Meeting:
         return self.agenda_item.meeting
+
+    @property
+    def nature(self) -> Nature:
+        return nature_of(self, is_undecided=self.state in TO_BE_READ)
 
 
 class Speech(models.Model):

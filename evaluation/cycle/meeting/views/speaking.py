@@ -62,7 +62,8 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     remembered = partial(remember, request, address=reverse("minutes", args=[meeting.code]))
     for agenda_item in agenda:
         for remark in agenda_item.remarks.all():
-            vars(remark)["form"] = remembered(AnswerForm(initial=dict(vars(remark))), f"remark-{remark.pk}")
+            form = AnswerForm(initial=vars(remark) | {"nature": remark.nature}, auto_id=f"%s-{remark.pk}")
+            vars(remark)["form"] = remembered(form, f"remark-{remark.pk}")
     speeches = [(each, remembered(SpeechForm.of(each), f"speech-{each.pk}")) for each in meeting.speeches.all()]
     new_speech = SpeechForm(auto_id="speech-%s")
     facts = {"meeting": meeting, "agenda": agenda, "printed": printed, "speeches": speeches, "speech_form": new_speech}
@@ -95,7 +96,7 @@ def add_remark(request: MemberRequest, code: str, order: int) -> HttpResponse:
 @require_POST
 def change_remark(request: MemberRequest, code: str, order: int, remark: int) -> HttpResponse:
     changed = get_object_or_404(_item(request, code, order, CHANGE_REMARK).remarks, pk=remark)
-    form = AnswerForm({"text": changed.text, "answer": changed.answer, **request.POST.dict()})
+    form = AnswerForm({"text": changed.text, "answer": changed.answer, **request.POST.dict()}, auto_id=f"%s-{remark}")
     do = partial(run_sheet.change_remark, remark=changed)
     return MINUTES.press(request, code, do, form, message=_("Saved to the minutes."), sent_for=changed)
 

@@ -1,4 +1,4 @@
-"""Put opinions under topics, and keep an office's own additions to the list of topics."""
+"""Give opinions their kind and topic, group them, and keep an office's own additions to the list of topics."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -10,6 +10,7 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.cycle.opinion.errors import (
     CarriesItem,
+    NeedsSubject,
     TitleMissing,
 )
 from evaluation.cycle.opinion.models import Opinion, OpinionTopic, OwnTopic
@@ -23,9 +24,12 @@ from evaluation.cycle.opinion.topics.proposing import split_words
 from evaluation.cycle.opinion.transitions import (
     ADD_WORDS,
     ARRANGE,
+    ARRANGE_ABOUT_NOBODY,
     REMOVE_WORDS,
 )
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment, Plan
+
+_PUT_AWAY = (OpinionState.SET_ASIDE, OpinionState.REFERRED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,8 +37,9 @@ class Placing:
     """Where some opinions stand in the summary, and what they are.
 
     nature   undecided: each stays what it is
-    title    None: they stay where they are
-    topic    the id of the line that gets the title; None: a new one
+    title    of their group; None: they stay where they are
+    topic    the id of the group that gets the title; None: a new one
+    label    their topic across the plan; None: each keeps its own
     """
 
     opinions: Sequence[int]
@@ -42,6 +47,18 @@ class Placing:
     title: str | None = None
     topic: int | None = None
     stand_alone: bool = False
+    label: str | None = None
+
+    @property
+    def values(self) -> dict[str, object]:
+        """Return the fields that say what the opinions are."""
+        label = {} if self.label is None else {"label": clean_label(self.label), "stands_alone": not self.label}
+        return {**fields_of(self.nature), **label}
+
+
+def clean_label(typed: str) -> str:
+    """Return a topic as it is stored: papers print it, so people's numbers are masked. Raises TextTooLong."""
+    return without_numbers(clean_text(typed, LONGEST_TITLE))
 
 
 @action(ARRANGE)
@@ -53,12 +70,12 @@ def arrange_opinions(
     An emptied topic stays stored, and no list shows it. Raises CarriesItem, TitleMissing, TextTooLong.
     """
     topics = {topic.pk: topic for topic in assessment.topics.all()}
-    standing = assessment.opinions.exclude(state__in=[OpinionState.SET_ASIDE, OpinionState.REFERRED])
+    standing = assessment.opinions.exclude(state__in=_PUT_AWAY)
     movable = standing.filter(handler(by))
     grouped = dict(standing.exclude(topic=None).values_list("pk", "topic"))
     homes: list[int | None] = []
     for placing in placings:
-        values: dict[str, object] = {**fields_of(placing.nature)}
+        values = placing.values
         topic = None
         if placing.title is not None:
             _check_links(placing, grouped)
@@ -66,10 +83,22 @@ def arrange_opinions(
             _entitle(topic, placing.title)
             topics[topic.pk] = topic
         if topic or placing.stand_alone:
-            values |= {"topic": topic, "stands_alone": topic is None}
+            values["topic"] = topic
         movable.filter(pk__in=placing.opinions).update(**values)
         homes.append(topic.pk if topic else None)
     return Logged(homes, {"opinions": sum(len(placing.opinions) for placing in placings)} if placings else None)
+
+
+@action(ARRANGE_ABOUT_NOBODY)
+def arrange_about_nobody(*, plan: Plan, placings: Sequence[Placing], by: Membership) -> Logged[None]:
+    """Give opinions that concern no deputy their kind and topic. They form no groups. Raises NeedsSubject."""
+    movable = plan.opinions_about_nobody.exclude(state__in=_PUT_AWAY).filter(handler(by))
+    for placing in placings:
+        placed = movable.filter(pk__in=placing.opinions)
+        if placing.nature == Nature.PROBLEM and placed.filter(state=OpinionState.KEPT).exists():
+            raise NeedsSubject
+        placed.update(**placing.values)
+    return Logged(None, {"opinions": sum(len(placing.opinions) for placing in placings)} if placings else None)
 
 
 def _check_links(placing: Placing, grouped: Mapping[int, int]) -> None:
@@ -82,7 +111,7 @@ def _check_links(placing: Placing, grouped: Mapping[int, int]) -> None:
 
 
 def _entitle(topic: OpinionTopic, typed: str) -> None:
-    title = without_numbers(clean_text(typed, LONGEST_TITLE))
+    title = clean_label(typed)
     if not title:
         raise TitleMissing
     if title != topic.title:
@@ -92,13 +121,14 @@ def _entitle(topic: OpinionTopic, typed: str) -> None:
 
 @action(ADD_WORDS)
 def add_topic_words(
-    *, congress: Congress, title: str, words: str, by: Membership, replaces: str = ""
+    *, congress: Congress, title: str, words: str, by: Membership, replaces: str = "", is_public: bool | None = None
 ) -> Logged[OwnTopic]:
     """Add words to a topic, which is new if no topic has the title. `replaces` is the title of a corrected entry."""
     OwnTopic.objects.filter(congress=congress, title=replaces).delete()
     topic, _is_new = OwnTopic.objects.get_or_create(congress=congress, title=clean_text(title, LONGEST_TITLE))
     topic.words = " ".join(split_words(f"{topic.words} {clean_text(words, LONGEST)}"))
-    topic.save(update_fields=["words"])
+    topic.is_public = topic.is_public if is_public is None else is_public
+    topic.save(update_fields=["words", "is_public"])
     return Logged(topic, {"title": topic.title})
 
 

@@ -13,14 +13,14 @@ from evaluation.cycle.opinion.queries import (
     CARRIED,
     TO_CARRY,
 )
-from evaluation.cycle.opinion.states import OpinionState
+from evaluation.cycle.opinion.states import Nature, OpinionState, fields_of
 from evaluation.cycle.opinion.transitions import (
     ADD,
 )
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import IN_FORCE
 
-_COPIED = ("channel", "heard_on", "place", "text", "original", "tags", "is_problem", "is_praise", "label")
+_COPIED = ("channel", "heard_on", "place", "text", "original", "tags", "label", "joint_code", *fields_of(Nature.OTHER))
 
 
 @atomic_action
@@ -47,5 +47,5 @@ def carry_over_opinions(*, assessments: Sequence[Assessment], by: Membership) ->
     )
     if copies:
         log_events(by, ADD.name, copies)
-        refresh(Assessment, {copy.assessment_id for copy in copies})
+        refresh(Assessment, {copy.assessment_id for copy in copies if copy.assessment_id})
     return copies

@@ -18,7 +18,7 @@ from evaluation.base.core.recording import (
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.opinion import checks
-from evaluation.cycle.opinion.checks import check_channel, check_collected
+from evaluation.cycle.opinion.checks import check_channel, check_collected, check_collecting
 from evaluation.cycle.opinion.errors import (
     CollectionOpen,
 )
@@ -31,11 +31,12 @@ from evaluation.cycle.opinion.rules import NO_OPINION, says_nothing
 from evaluation.cycle.opinion.states import OpinionState, fields_of
 from evaluation.cycle.opinion.transitions import (
     ADD,
+    ADD_ABOUT_NOBODY,
     CLOSE,
     REOPEN,
 )
 from evaluation.cycle.plan.actions.common import close, reopen
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment, Plan
 
 
 @action(ADD)
@@ -57,38 +58,51 @@ def add_opinion(
     Raises NotCollected, CollectionClosed, ChannelNotInPlan, EmptyText, TooLong.
     """
     check_collected(assessment)
-    opinion = _new_opinion(assessment, Heard(channel, heard_on, text, place, nature), by)
+    opinion = _new_opinion(assessment.plan, assessment, Heard(channel, heard_on, text, place, nature), by)
     opinion.tags = [tag.strip() for tag in tags if tag.strip()]
     opinion.is_problem = fields_of(nature).get("is_problem", is_problem)
     opinion.save()
     return Logged(opinion, {"channel": channel}, opinion)
 
 
+@action(ADD_ABOUT_NOBODY)
+def add_opinion_about_nobody(*, plan: Plan, heard: Heard, by: Membership, tags: Sequence[str] = ()) -> Logged[Opinion]:
+    """Do `add_opinion` for one that concerns no deputy. Raises PlanNotCollecting, and what that raises."""
+    check_collecting(plan)
+    opinion = _new_opinion(plan, None, heard, by)
+    opinion.tags = list(tags)
+    opinion.save()
+    return Logged(opinion, {"channel": heard.channel}, opinion)
+
+
 @dataclass(frozen=True, slots=True)
 class Heard:
-    """One of the opinions that `add_opinions` writes down. The fields are the arguments of `add_opinion`."""
+    """An opinion to be written down. The fields are the arguments of `add_opinion`, and `Opinion.joint_code`."""
 
     channel: str
     heard_on: date
     text: str
     place: str = ""
     nature: str = ""
+    joint_code: str = ""
 
 
 @action(ADD)
 def add_opinions(*, assessment: Assessment, heard: Sequence[Heard], by: Membership) -> Logged[list[Opinion]]:
     """Do `add_opinion` for many about one deputy, with its refusals and its line in the log for each."""
     check_collected(assessment)
-    made = Opinion.objects.bulk_create([_new_opinion(assessment, one, by) for one in heard])
+    made = Opinion.objects.bulk_create([_new_opinion(assessment.plan, assessment, one, by) for one in heard])
     for channel in dict.fromkeys(opinion.channel for opinion in made):
         log_events(by, ADD.name, [opinion for opinion in made if opinion.channel == channel], channel=channel)
     return Logged(made, facts=None)
 
 
-def _new_opinion(assessment: Assessment, heard: Heard, by: Membership) -> Opinion:
-    check_channel(assessment, heard.channel)
+def _new_opinion(plan: Plan, assessment: Assessment | None, heard: Heard, by: Membership) -> Opinion:
+    check_channel(plan, heard.channel)
     return Opinion(
         assessment=assessment,
+        in_plan=None if assessment else plan,
+        joint_code=heard.joint_code,
         channel=heard.channel,
         heard_on=heard.heard_on,
         text=checks.clean_text(heard.text),

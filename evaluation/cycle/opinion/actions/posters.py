@@ -11,7 +11,7 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.opinion import checks
 from evaluation.cycle.opinion.actions.collecting import first_state
-from evaluation.cycle.opinion.checks import check_open
+from evaluation.cycle.opinion.checks import check_collecting, check_open
 from evaluation.cycle.opinion.errors import (
     ChannelNotInPlan,
     NotCollected,
@@ -76,7 +76,7 @@ class Posted:
 def post_opinion(
     *,
     poster: OpinionPoster,
-    assessment: Assessment,
+    assessment: Assessment | Plan,
     text: str,
     by: Membership,
     is_problem: bool = False,
@@ -87,20 +87,28 @@ def post_opinion(
 
     The row is the only record: an audit line would tell the time of day, and so, with a server's log, the person.
     It waits until it is released. What looks like spam or comes in a flood is flagged; nothing sincere is dropped.
-    `nature`: as for `add_opinion`. `sent_once`: the form's `sending_key`.
-    Raises NotCollected, CollectionClosed, EmptyText, TooLong.
+    `assessment` is the poster's plan for an opinion about nobody. `nature`: as for `add_opinion`.
+    `sent_once`: the form's `sending_key`. Raises NotCollected, CollectionClosed, PlanNotCollecting, EmptyText, TooLong.
     """
-    if poster.closed_at is not None or poster.plan_id != assessment.plan_id:
+    about = assessment if isinstance(assessment, Assessment) else None
+    if poster.closed_at is not None or poster.plan_id != (about.plan_id if about else assessment.pk):
         raise NotCollected
-    lock_assessments(assessment)
+    if about:
+        lock_assessments(about)
+    else:
+        poster.plan = Plan.objects.select_for_update(no_key=True).get(pk=poster.plan_id)
     if earlier := posted_before(sent_once):
         return earlier
-    check_open(assessment)
+    if about:
+        check_open(about)
+    else:
+        check_collecting(poster.plan)
     today = timezone.localdate()
     why = looks_like_spam(text) or ("flood" if recent_posts(poster, today) >= FLOOD else "")
     code = new_private_code(sent_once)
     opinion = Opinion.objects.create(
-        assessment=assessment,
+        assessment=about,
+        in_plan=None if about else poster.plan,
         channel=Channel.WEB,
         heard_on=today,
         text=checks.clean_text(text),

@@ -2,6 +2,8 @@
 
 from collections.abc import Sequence
 
+from django.db.models import QuerySet
+
 from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
@@ -9,6 +11,7 @@ from evaluation.base.roster.models import Membership
 from evaluation.cycle.opinion import checks
 from evaluation.cycle.opinion.errors import (
     BodyMissing,
+    NeedsSubject,
 )
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import (
@@ -21,19 +24,32 @@ from evaluation.cycle.opinion.transitions import (
     PUT_BACK,
     REFER,
     RELEASE,
+    RELEASE_ABOUT_NOBODY,
     RESTORE,
     REWORD,
     SET_ASIDE,
 )
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment, Plan
 
 
 @action(RELEASE)
 def release_opinions(*, assessment: Assessment, opinions: Sequence[Opinion], by: Membership) -> Logged[list[Opinion]]:
     """Release those of them that wait, and return them. `by` has read each. People's numbers are masked."""
+    return _release(waiting().filter(handler(by), assessment=assessment), opinions)
+
+
+@action(RELEASE_ABOUT_NOBODY)
+def release_about_nobody(*, plan: Plan, opinions: Sequence[Opinion], by: Membership) -> Logged[list[Opinion]]:
+    """Do `release_opinions` for opinions that concern no deputy. Raises NeedsSubject."""
+    unread = waiting().filter(handler(by), in_plan=plan)
+    if unread.filter(pk__in=[opinion.pk for opinion in opinions], is_problem=True).exists():
+        raise NeedsSubject
+    return _release(unread, opinions)
+
+
+def _release(unread: QuerySet[Opinion], opinions: Sequence[Opinion]) -> Logged[list[Opinion]]:
     chosen = {opinion.pk for opinion in opinions}
-    unread = waiting().filter(handler(by), assessment=assessment).only("text", "original")
-    read = [row for row in unread if row.pk in chosen]
+    read = [row for row in unread.only("text", "original") if row.pk in chosen]
     Opinion.objects.filter(pk__in=[row.pk for row in read]).update(
         state=OpinionState.KEPT, state_reason="", shows_wording=True
     )

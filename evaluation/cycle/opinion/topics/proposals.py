@@ -1,45 +1,48 @@
-"""Proposes a topic for each opinion that has none, where several about one subject name the same matter."""
+"""Proposes the topic and the kind of something that was raised. Pure: nothing is stored until the clerk saves it."""
 
-from collections import Counter
-from collections.abc import Collection
-from typing import NamedTuple
+from collections import Counter, defaultdict
+from collections.abc import Iterable
 
-from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.rules import doubts_about
 from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.opinion.topics.proposing import Topic, TopicList
 
 
-class Proposal(NamedTuple):
-    """`listed` is the entry of the list of topics. `own_titles` holds what the office has called it, by nature."""
+class Proposer:
+    """Proposes from the office's list of topics, and from what the office has called those topics in this plan."""
 
-    listed: Topic
-    own_titles: dict[Nature, str]
+    def __init__(self, topics: TopicList, labelled: Iterable[tuple[str, str]], *, about_deputies: bool) -> None:
+        """`labelled` holds the words and the topic of what the plan has so far."""
+        self.topics, self.about_deputies = topics, about_deputies
+        titles = {form.title for topic in topics.topics for form in (topic, topic.without_problem()) if form}
+        self._own_titles: dict[Topic, Counter[str]] = defaultdict(Counter)
+        for words, label in labelled:
+            if label and label not in titles and (listed := topics.topic_of(words)):
+                self._own_titles[listed][label] += 1
 
-    def title_for(self, nature: Nature) -> str:
-        """Return the title for an opinion of this nature, or nothing if the topic would contradict it."""
-        if nature in self.own_titles:
-            return self.own_titles[nature]
-        if nature in {Nature.PROBLEM, Nature.PRAISE}:
-            return self.listed.title if self.listed.is_praise == (nature == Nature.PRAISE) else ""
-        neutral = self.listed.without_problem() or (self.listed if nature == Nature.UNDECIDED else None)
-        return neutral.title if neutral else ""
+    def nature_of(self, words: str, *, has_subject: bool, names_problem: bool = False) -> Nature:
+        """Return the proposed kind. With `names_problem`, its source calls it a problem without saying whose.
 
+        A department answers for public matters itself, so there they are its own problems.
+        """
+        if has_subject and "accusation" in doubts_about(words):
+            return Nature.PROBLEM
+        listed = self.topics.topic_of(words)
+        if listed and listed.is_praise and not names_problem:
+            return Nature.PRAISE
+        matter = None if listed is None or listed.is_praise else listed
+        if not has_subject:
+            return Nature.OTHER if matter and not matter.is_public else Nature.PUBLIC
+        if matter and matter.is_public and self.about_deputies:
+            return Nature.PUBLIC
+        return Nature.PROBLEM if matter or names_problem else Nature.OTHER
 
-def propose_topics(opinions: Collection[Opinion], topics: TopicList) -> dict[int, Proposal]:
-    """Return the proposals by the ID of their opinion. `opinions` are all that wait or were passed on."""
-    listed = {opinion: topic for opinion in opinions if (topic := topics.topic_of(_words_of(opinion)))}
-    named = Counter((opinion.assessment_id, topic) for opinion, topic in listed.items())
-    proposals: dict[tuple[int, Topic], Proposal] = {}
-    by_opinion = {}
-    for opinion, topic in listed.items():
-        proposal = proposals.setdefault((opinion.assessment_id, topic), Proposal(topic, {}))
-        if opinion.topic:
-            proposal.own_titles.setdefault(opinion.nature, opinion.topic.title)
-        elif named[opinion.assessment_id, topic] > 1 and not opinion.stands_alone:
-            by_opinion[opinion.pk] = proposal
-    return by_opinion
-
-
-def _words_of(opinion: Opinion) -> str:
-    """The parts of a split opinion have the same own words, so those count only where a title took their place."""
-    return opinion.own_words if opinion.topic and opinion.text == opinion.topic.title else opinion.text
+    def topic_of(self, words: str, nature: Nature) -> str:
+        """Return the topic for these words as this kind, or nothing if there is none or it contradicts the kind."""
+        listed = self.topics.topic_of(words)
+        if listed is None or (listed.is_praise != (nature == Nature.PRAISE) and nature != Nature.OTHER):
+            return ""
+        if own_titles := self._own_titles.get(listed):
+            return own_titles.most_common(1)[0][0]
+        fitting = listed.without_problem() if nature == Nature.OTHER else listed
+        return fitting.title if fitting else ""

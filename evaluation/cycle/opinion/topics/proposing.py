@@ -9,6 +9,7 @@ from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.opinion.topics.praise import only_praises
 
 FILE = Path(__file__).with_name("usual_topics.toml")
@@ -34,6 +35,12 @@ class Topic:
     own_words: tuple[str, ...] = ()
     is_place: bool = False
     is_praise: bool = False
+    is_public: bool = True
+
+    @property
+    def nature(self) -> Nature:
+        """Return the kind that opinions on this topic usually have."""
+        return Nature.PRAISE if self.is_praise else Nature.PUBLIC if self.is_public else Nature.PROBLEM
 
     def without_problem(self) -> Topic | None:
         """The topic for an opinion that is said to be no problem. A title that is itself a reproach has none."""
@@ -125,12 +132,13 @@ def _usual() -> dict[str, Any]:
 
 
 @lru_cache(maxsize=16)
-def topic_list(additions: tuple[tuple[str, str], ...] = ()) -> TopicList:
-    """The usual topics, with an office's additions as (title, words). Its words win over the usual ones."""
+def topic_list(additions: tuple[tuple[str, str, bool | None], ...] = ()) -> TopicList:
+    """The usual topics, with an office's additions as (title, words, is_public). Its words win over the usual ones."""
     topics = {}
     for entry in _usual()["topic"]:
         lists = {key: split_words(entry[key]) for key in ("words", "things", "troubles") if key in entry}
         topics[entry["title"]] = Topic(**entry | lists)
-    for title, words in additions:
-        topics[title] = replace(topics.get(title, Topic(title)), own_words=split_words(words))
+    for title, words, is_public in additions:
+        topic = replace(topics.get(title, Topic(title)), own_words=split_words(words))
+        topics[title] = topic if is_public is None else replace(topic, is_public=is_public)
     return TopicList(topics.values(), split_words(_usual()["other_words"]))

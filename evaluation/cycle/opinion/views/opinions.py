@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping
 from functools import partial
+from typing import Any
 
 from django import forms
 from django.contrib import messages
@@ -29,14 +30,16 @@ from evaluation.base.roster.states import Role
 from evaluation.base.roster.views.table_imports import receive_table
 from evaluation.cycle.opinion.actions import collecting as collecting_actions
 from evaluation.cycle.opinion.closing import close_all
-from evaluation.cycle.opinion.forms import ListForm, OpinionForm
+from evaluation.cycle.opinion.forms import ListForm, OpinionForm, nobody_in
 from evaluation.cycle.opinion.importers import OpinionsImporter
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.presenters import OpinionsPage
 from evaluation.cycle.opinion.queries import (
+    LATEST_FIRST,
     closable,
     collectable,
     collecting,
+    in_plans,
     next_after,
     problems_put_off,
     read_by,
@@ -74,10 +77,10 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
     reviewed = set(reviewed_by(by).filter(pk__in=[one["pk"] for one in named]).order_by().values_list("pk", flat=True))
     show = request.GET.get("show")
     found = problems_put_off(by) if show == "put_off" else visible_to(by)
-    found = found.order_by("-assessment__plan__year", "-pk")  # by number alone, a whole city's would be read
+    found = found.order_by(*LATEST_FIRST)
     found = found.annotate(is_reviewed=Exists(reviewed_by(by).filter(pk=OuterRef("assessment"))))
     is_narrowed = bool(running) and not typed and show not in {"all", "put_off"}
-    table = OpinionsTable(found.filter(assessment__plan__in=running) if is_narrowed else found)
+    table = OpinionsTable(found.filter(in_plans(running)) if is_narrowed else found)
     to_close = closable(by).count() if reviewed else 0
     own_plans = {one["plan"] for one in named if one["pk"] in reviewed}
     if by.role != Role.ORGANISER:
@@ -107,11 +110,11 @@ def add_opinion(request: MemberRequest) -> HttpResponse:
         same |= {OWNER: request.POST[OWNER]} if OWNER in request.POST else {}
         plan = last.plan
         same |= {} if plan.subjects == DEPUTY else {"plan": plan.code}  # the page keeps the words for its subjects
-        return redirect(reverse("add_opinion", query={"assessment": last.assessment_id, **same}))
+        return redirect(reverse("add_opinion", query={"assessment": last.assessment_id or nobody_in(plan), **same}))
 
     return answer(
         request,
-        collecting_actions.add_opinion,
+        _add_opinion,
         OpinionForm(posted(request), request.FILES or None, by=request.membership, initial=request.GET.dict()),
         template="opinion/add_opinion.html",
         facts={"is_open": request.method == "POST" or collectable(request.membership).exists()},
@@ -119,6 +122,13 @@ def add_opinion(request: MemberRequest) -> HttpResponse:
         then=next_one,
         edits=False,
     )
+
+
+def _add_opinion(*, assessment: Assessment | Plan, tags: list[str], by: Membership, **heard: Any) -> Opinion:
+    if isinstance(assessment, Assessment):
+        return collecting_actions.add_opinion(assessment=assessment, tags=tags, by=by, **heard)
+    said = collecting_actions.Heard(**heard)
+    return collecting_actions.add_opinion_about_nobody(plan=assessment, heard=said, tags=tags, by=by)
 
 
 @require_http_methods(["GET", "POST"])

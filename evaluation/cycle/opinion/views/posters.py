@@ -121,7 +121,7 @@ def poster_picture(request: MemberRequest, code: str, kind: str) -> HttpResponse
 def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
     poster = open_poster(code)
     about = open_about(poster) if poster else []
-    form = PostForm(posted(request), about=about)
+    form = PostForm(posted(request), about=about, plan=poster.plan if poster else None)
     # also once the collection is closed
     if form.is_bound and (earlier := poster_actions.posted_before(form.sending_key)):
         return _receipt(request, earlier, _posters_to_go_on(poster, about))

@@ -15,6 +15,7 @@ from evaluation.cycle.opinion.actions import arranging
 from evaluation.cycle.opinion.forms import OwnTopicForm
 from evaluation.cycle.opinion.models import OwnTopic
 from evaluation.cycle.opinion.queries import topics_of_office
+from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.opinion.topics.proposing import topic_list
 from evaluation.cycle.opinion.transitions import ADD_WORDS
 
@@ -25,16 +26,23 @@ def opinion_topics(request: MemberRequest) -> HttpResponse:
     """`?title=` fills the form with the office's words for that topic, to be changed."""
     congress, title = request.membership.congress, request.GET.get("title", "")
     own = list(OwnTopic.objects.filter(congress=congress))
+    listed = {topic.title: topic for topic in topics_of_office(congress.pk).topics}
+    usual = [listed[topic.title] for topic in topic_list().topics]
     changed = next((topic for topic in own if topic.title == title), None)
     return answer(
         request,
         partial(arranging.add_topic_words, congress=congress, replaces=changed.title if changed else ""),
-        OwnTopicForm(posted(request), initial={"title": title, "words": changed.words if changed else ""}),
+        OwnTopicForm(posted(request), initial={"title": title, **(_entered(changed) if changed else {})}),
         template="opinion/topics.html",
-        facts={"own": own, "usual": topic_list().topics, "all": topics_of_office(congress.pk).topics},
+        facts={"own": [(topic, listed[topic.title]) for topic in own], "usual": usual, "all": listed.values()},
         message=_("Saved."),
         then=redirect("opinion_topics"),
     )
+
+
+def _entered(topic: OwnTopic) -> dict[str, str]:
+    nature = "" if topic.is_public is None else Nature.PUBLIC if topic.is_public else Nature.PROBLEM
+    return {"words": topic.words, "is_public": nature}
 
 
 @require_POST

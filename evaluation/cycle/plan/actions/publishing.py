@@ -163,6 +163,7 @@ WORKED_ON = (
     Q(upward_report__isnull=False),
     Q(own_steps__records__isnull=False),
     Q(posters__isnull=False, posters__closed_at=None),
+    Q(opinions_about_nobody__isnull=False),
     Q(assessments__result__isnull=False),
     Q(assessments__review_steps__isnull=False),
     Q(assessments__report__draft__gt=""),

@@ -101,8 +101,9 @@ class SubjectCell(ChoiceCell):
 
     def _meant_by(self, typed: str) -> list[Any]:
         wanted = comparable(typed)
-        return [about for about, name in self.choices if comparable(name) == wanted] or [
-            about for about, _name in self.choices if comparable(about.subject.plain_name) == wanted
+        offered = [about for about, _name in self.choices if isinstance(about, Assessment)]
+        return [about for about in offered if comparable(about.subject.name) == wanted] or [
+            about for about in offered if comparable(about.subject.plain_name) == wanted
         ]
 
     def _fault(self, typed: str, meant: list[Any]) -> str:

@@ -15,7 +15,7 @@ from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.states import Channel, Nature, OpinionState
+from evaluation.cycle.opinion.states import Channel, Nature, OpinionState, nature_of
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.result.models import RemarkState, VoterRemark
 
@@ -83,7 +83,7 @@ class Raised:
     @property
     def shares_wording(self) -> bool:
         """Return whether its topic is all that the deputy reads of it."""
-        return bool(self.title) and self.wording == self.title
+        return self.is_passed_on and self.wording == (self.title or self.topic)
 
     @property
     def is_problem(self) -> bool:
@@ -99,9 +99,12 @@ class Raised:
         return isinstance(self.origin, Opinion)
 
 
-def everything_raised(assessments: Assessments, opinions: Q | None = None) -> dict[int, list[Raised]]:
+def everything_raised(
+    assessments: Assessments, opinions: Q | None = None, *, nobody_in: Sequence[int] = ()
+) -> dict[int, list[Raised]]:
     """Return, by the ID of each assessment, each thing that was raised about it, in any state. Three queries.
 
+    The opinions about nobody of the plans in `nobody_in` stand under `NO_SUBJECT`.
     Opinions come first, then remarks in the hall, then comments on ballots, these sorted by their text.
 
     key            stable, and unique in a plan; for the office's forms only
@@ -117,7 +120,7 @@ def everything_raised(assessments: Assessments, opinions: Q | None = None) -> di
     The wording is changed by one action: `evaluation.cycle.result.raised.actions.reword_raised`.
     """
     gathered: dict[int, list[Raised]] = defaultdict(list)
-    collected = _opinions(Q(opinions or Q(), assessment__in=assessments))
+    collected = _opinions(Q(opinions or Q(), Q(assessment__in=assessments) | Q(in_plan__in=nobody_in)))
     for raised in (*collected, *_remarks(assessments), *_comments(assessments)):
         gathered[raised.assessment_id].append(raised)
     return gathered
@@ -138,8 +141,8 @@ def once_each(entries: Iterable[Raised]) -> list[Raised]:
 
 def raised_in(plan: Plan) -> list[Raised]:
     """Return all that was raised in a plan, in any state, with an entry for each subject: see `once_each`."""
-    gathered = everything_raised(Assessment.objects.filter(plan=plan).order_by())
-    return [*chain.from_iterable(gathered.values()), *about_nobody([plan.pk])]
+    gathered = everything_raised(Assessment.objects.filter(plan=plan).order_by(), nobody_in=[plan.pk])
+    return list(chain.from_iterable(gathered.values()))
 
 
 def passed_on(assessments: Assessments, opinions: Q | None = None) -> dict[int, list[Raised]]:
@@ -187,22 +190,11 @@ def _remarks(assessments: Assessments) -> Iterator[Raised]:
             origin=remark,
             assessment_id=remark.about,
             source=remark.kind,
-            nature=_nature(remark, state),
+            nature=remark.nature,
             state=state,
             wording=without_numbers(remark.wording or remark.text) if state == RaisedState.PASSED_ON else "",
             reason=remark.state_reason,
         )
-
-
-def _nature(row: Remark | VoterRemark, state: RaisedState) -> Nature:
-    if row.is_problem:
-        return Nature.PROBLEM
-    if row.is_public:
-        return Nature.PUBLIC
-    is_unstated = not row.is_praise if isinstance(row, Remark) else row.is_praise is None
-    if is_unstated and state == RaisedState.WAITING:
-        return Nature.UNDECIDED
-    return Nature.PRAISE if row.is_praise else Nature.OTHER
 
 
 def key_stem(comment: VoterRemark) -> str:
@@ -224,7 +216,7 @@ def _comments(assessments: Assessments) -> Iterator[Raised]:
             origin=comment,
             assessment_id=comment.assessment_id,
             source=BALLOT,
-            nature=_nature(comment, state),
+            nature=nature_of(comment, is_undecided=state == RaisedState.WAITING and comment.is_praise is None),
             state=state,
             wording=comment.text if state == RaisedState.PASSED_ON else "",
             reason=comment.state_reason,
@@ -241,6 +233,7 @@ def problems_raised(assessments: Iterable[Assessment]) -> dict[int, list[str]]:
     return {about: list(dict.fromkeys(raised.title or raised.wording for raised in named)) for about, named in problems}
 
 
-def count_waiting(assessments: Assessments) -> int:
-    gathered = everything_raised(assessments, ~Q(state__in=_STATES))
-    return sum(raised.state == RaisedState.WAITING for of_one in gathered.values() for raised in of_one)
+def count_waiting(assessments: Assessments, nobody_in: Sequence[int] = ()) -> int:
+    gathered = everything_raised(assessments, ~Q(state__in=_STATES), nobody_in=nobody_in)
+    entries = chain.from_iterable(gathered.values())
+    return len(once_each(raised for raised in entries if raised.state == RaisedState.WAITING))

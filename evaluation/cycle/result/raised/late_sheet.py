@@ -16,7 +16,7 @@ from evaluation.cycle.opinion.actions.settling import put_back_opinion, refer_op
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import TO_CARRY, handler, put_off_in_archive
 from evaluation.cycle.opinion.states import OpinionState
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.sheets.cells import ChoiceCell, KnownCell
 from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
 from evaluation.cycle.plan.states import PlanState
@@ -59,11 +59,13 @@ class LateSheet(Sheet):
 
     row_class = LateRow
 
-    def __init__(self, request: MemberRequest, about: Assessment) -> None:
+    def __init__(self, request: MemberRequest, plan: Plan, about: Assessment | None) -> None:
+        """Without `about`, it lists the opinions about nobody."""
         self.about = about
-        follows = TO_CARRY if about.plan.state == PlanState.RUNNING else put_off_in_archive()
-        answerable = about.opinions.filter(handler(request.membership), ~Q(state=OpinionState.KEPT) | follows)
-        super().__init__(request, about.plan, answerable)
+        follows = TO_CARRY if plan.state == PlanState.RUNNING else put_off_in_archive()
+        opinions = about.opinions if about else plan.opinions_about_nobody
+        answerable = opinions.filter(handler(request.membership), ~Q(state=OpinionState.KEPT) | follows)
+        super().__init__(request, plan, answerable)
 
     def prepare(self) -> None:
         del self.fields["day"]

@@ -1,9 +1,11 @@
 """A row of the sheet of what was raised: a new thing, or a stored one."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, ClassVar
+from uuid import uuid4
 
 from django import forms
 from django.template.loader import render_to_string
@@ -19,26 +21,27 @@ from evaluation.base.core.forms.doubts import tick_for
 from evaluation.base.core.free_text.submissions import LONGEST
 from evaluation.base.core.templatetags.marks import highlighted, printed_note
 from evaluation.base.roster.models import Membership
+from evaluation.base.table_reader.cells import squeezed
 from evaluation.cycle.meeting.actions.run_sheet import add_remark, change_remark
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.opinion.actions.collecting import Heard
-from evaluation.cycle.opinion.actions.correcting import correct_opinion
-from evaluation.cycle.opinion.actions.settling import restore_opinion
+from evaluation.cycle.opinion.actions.correcting import change_subjects, correct_opinion
+from evaluation.cycle.opinion.actions.settling import put_back_opinion, restore_opinion
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.rules import LONGEST_CELL, NO_OPINION, says_nothing
 from evaluation.cycle.opinion.sheets.columns import CHANNELS, NATURE, OPINIONS
-from evaluation.cycle.opinion.states import DECIDED, NATURE_WORDS, Channel, Nature
-from evaluation.cycle.opinion.topics.proposals import Proposal
+from evaluation.cycle.opinion.states import ANY_PROBLEM, DECIDED, NATURE_WORDS, Channel, Nature
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, OpenChoiceCell, OwnTickCell, SubjectCell, TextCell
+from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, OpenChoiceCell, OwnTickCell, TextCell
 from evaluation.cycle.plan.sheets.forms import SheetRow
 from evaluation.cycle.result.errors import NoBallotComments, NotHeard
 from evaluation.cycle.result.models import VoterRemark
 from evaluation.cycle.result.raised.comments import takes_comments
-from evaluation.cycle.result.raised.gathering import BALLOT, SOURCES, Origin, Raised, RaisedState
-from evaluation.cycle.result.raised.settling import Settlement, apply_settlement, renaming, settle, split_raised
+from evaluation.cycle.result.raised.gathering import BALLOT, NO_SUBJECT, SOURCES, Origin, Raised, RaisedState
+from evaluation.cycle.result.raised.settling import Settlement, apply_settlement, split_about_nobody, split_raised
+from evaluation.cycle.result.raised.subjects import Subjects, SubjectsCell
 from evaluation.cycle.result.remark_wording import LONGEST_REMARK
 
 if TYPE_CHECKING:
@@ -56,7 +59,7 @@ SHARED = "shared"  # passed on in the words of its topic, and not in its own
 PUT_AWAY = [(REFERRED, pgettext_lazy("opinion", "Refer")), (SET_ASIDE, SET_ASIDE.label)]
 PUT_AWAY_WORDS = {"转办": REFERRED, "不转告": SET_ASIDE}
 _OUTCOMES = [(SHARED, _("Pass on the topic only")), *PUT_AWAY]
-_OF_AN_OPINION, _OF_A_REMARK = ("day", "place", "topic"), ("speaker", "answer")  # the cells that only these have
+_OF_AN_OPINION, _OF_A_REMARK = ("day", "place"), ("speaker", "answer")  # the cells that only these have
 # The number of a part. 三、四组 has none, and 2、3.5米 has one.
 _FIRSTLY = re.compile(rf"^(?!.、[一二三四五六七八九十])(?:{POINT_NUMBER.pattern}|\d、(?=\d+\.\d))[，：、]?(?=.)")
 _SPLIT = re.compile(r"[，,、；;]?\s*[|｜]\s*[，,、；;]?")
@@ -67,6 +70,18 @@ def present_words(origin: Origin) -> str:
     return origin.wording or origin.text if isinstance(origin, Remark) else origin.text
 
 
+def lacks_topic(raised: Raised) -> bool:
+    """Return whether it may be proposed a topic: it stands, has none, and the office has not struck one out."""
+    is_settled = isinstance(raised.origin, Opinion) and (raised.origin.stands_alone or raised.origin.topic_id)
+    return not (raised.topic or raised.is_put_away or is_settled)
+
+
+def _lacks_kind(raised: Raised) -> bool:
+    """A list that calls an opinion a problem does not say whether it is the deputy's own."""
+    is_ownerless = raised.origin.is_praise is None or raised.assessment_id == NO_SUBJECT
+    return raised.nature == Nature.UNDECIDED or (raised.is_problem and is_ownerless)
+
+
 def _listed_as(origin: Origin) -> list[str]:
     return [item.code for item in origin.items.all() if item.is_open]
 
@@ -74,16 +89,16 @@ def _listed_as(origin: Origin) -> list[str]:
 class OpinionSheetRow(SheetRow):
     """A stored row is passed on by its own tick. A new one is passed on if it has a nature and no mark.
 
-    What was said openly in the hall needs neither a tick nor a look at its marks.
+    What was said openly in the hall needs no look at its marks. A waiting row shows a proposed kind and topic.
     """
 
     item: Raised | None
     sheet: OpinionSheet
-    added: list[Opinion]  # what the sheet has stored of `heard`
+    proposes_topic = False
     identified_by = ("text",)
     may_repeat = True
     headings: ClassVar = {**OPINIONS.by_key, "nature": NATURE}
-    about = SubjectCell()
+    about = SubjectsCell(required=False)
     text = TextCell(label=_("Opinion"), longest=LONGEST_CELL)
     nature = ChoiceCell(
         label=_("Kind of opinion"),
@@ -108,56 +123,52 @@ class OpinionSheetRow(SheetRow):
             self.show(passes="")
             return
         raised, origin = self.item, self.item.origin
-        about, text = self.sheet.subjects[raised.assessment_id], present_words(origin)
+        about, text = self.sheet.subjects_of(raised), present_words(origin)
+        is_shared = raised.shares_wording
         self.initial.update(about=about, text=text, channel=raised.source, reason=raised.reason)
-        self.initial.update(nature=raised.nature if raised.nature in DECIDED else "")
-        self.initial.update(outcome=SHARED if raised.shares_wording else raised.state if raised.is_put_away else "")
-        self.initial.update(passes=raised.is_passed_on and not raised.shares_wording)
+        self.initial.update(outcome=SHARED if is_shared else raised.state if raised.is_put_away else "")
+        self.initial.update(passes=raised.is_passed_on and not is_shared)
         self.is_unfolded = bool(self.initial["outcome"])
         self._prepare_source(origin)
-        self._prepare_topic(origin)
+        self._prepare_sorting(raised, text)
         for field in self.fields.values():
             field.widget.attrs["placeholder"] = ""
-        if raised.nature not in DECIDED and "nature" in self.fields:
-            self.fields["nature"].widget.attrs["placeholder"] = Nature.UNDECIDED.label
         if isinstance(origin, Remark) and raised.state != WAITING:
             self.show(passes="")
         elif not self.initial["passes"]:
-            decides_on(self, self.name, about.pk, text)  # a tick holds only for the words that were shown
+            decides_on(self, self.name, self.name, text)  # a tick holds only for the words that were shown
+            self.fields["passes"].widget.attrs["data-moves-on"] = "yes"
         self._note(about, origin, text)
 
-    def _prepare_topic(self, origin: Origin) -> None:
-        if not isinstance(origin, Opinion):
-            self.show(topic="")
-        elif self._proposal:
-            self.initial["topic"] = proposed(self._proposal.title_for(origin.nature))
-        else:
-            self.initial["topic"] = origin.topic.title if origin.topic else ""
+    def _prepare_sorting(self, raised: Raised, text: str) -> None:
+        """Fill in the kind and the topic, as they were stated or else as they are proposed."""
+        nature = raised.nature
+        self.initial.update(nature=nature if nature in DECIDED else "", topic=raised.topic or raised.title)
+        if raised.state == WAITING and _lacks_kind(raised):
+            nature = self.sheet.proposer.nature_of(
+                text, has_subject=raised.assessment_id != NO_SUBJECT, names_problem=raised.is_problem
+            )
+            self.initial["nature"] = proposed(nature.value)
+        self.proposes_topic = lacks_topic(raised) and (raised.state == WAITING or self.sheet.proposes_for_all)
+        if self.proposes_topic:
+            self.initial["topic"] = proposed(self.sheet.proposer.topic_of(text, nature))
 
-    @cached_property
-    def _proposal(self) -> Proposal | None:
-        """A row that was passed on gets one only if the clerk has asked for that."""
-        raised = self.item
-        if raised and isinstance(raised.origin, Opinion) and (raised.state == WAITING or self.sheet.proposes_for_all):
-            return self.sheet.proposals.get(raised.origin.pk)
-        return None
-
-    def _note(self, about: Assessment, origin: Origin, text: str) -> None:
+    def _note(self, about: Subjects, origin: Origin, text: str) -> None:
         """Put under the row its marks while it waits, its masked form, and the voter's own words if it has others."""
         raw_words = origin.text if isinstance(origin, Remark) else origin.own_words
         facts: dict[str, object] = {"raw_words": raw_words if raw_words != text else "", "printed": printed_note(text)}
-        if self.item and self.item.state == WAITING and (marking := self.sheet.markers[about](text)):
+        if self.item and self.item.state == WAITING and (marking := self.sheet.marker_of(about)(text)):
             facts |= {"words": highlighted(text, marking.marks), "reasons": marking.reasons, "prefix": self.prefix}
             self.fields["passes"].widget.attrs["aria-describedby"] = f"{self.prefix}-words"
-        if about.subject.name != about.subject.plain_name:  # the cell cuts off what tells namesakes apart
-            facts["namesake"] = about.subject.name
+        if (single := about.single) and single.subject.name != single.subject.plain_name:
+            facts["namesake"] = single.subject.name  # the cell cuts off what tells namesakes apart
         if any(facts.values()):
             self.below = render_to_string("result/raised_note.html", facts)
 
     @cached_property
     def name(self) -> str:
-        """Return the deputy of a stored row, by which a refusal and a screen reader name it."""
-        return self.sheet.subjects[self.item.assessment_id].subject.name if self.item else ""
+        """Return whom a stored row is about, by which a refusal and a screen reader name it."""
+        return str(self.sheet.subjects_of(self.item)) if self.item else ""
 
     def _prepare_source(self, origin: Origin) -> None:
         """Leave the cells that this source has. What a voter sent keeps its source and its day."""
@@ -177,41 +188,59 @@ class OpinionSheetRow(SheetRow):
     @cached_property
     def is_filled(self) -> bool:
         """Where the clerk has asked for topics, saving accepts those that she left in rows that were passed on."""
-        is_accepted = bool(self._proposal and self.item and self.item.is_passed_on and self["topic"].data)
+        is_accepted = bool(self.proposes_topic and self.item and self.item.is_passed_on and self["topic"].data)
         return super().is_filled or is_accepted
 
     def clean(self) -> dict[str, Any]:
-        """A stored row takes no value from the sheet."""
+        """A stored row takes no value from the sheet. A row without a name is about nobody."""
         typed = self.cleaned_data if self.item else super().clean()
         if not self.item:
             self._check_new(typed)
             for name in {"day", "place"} - self.fields.keys():
                 typed[name] = self.sheet.cleaned_data.get(name)
-        if not self.sheet.asks_for_kinds:
-            typed["nature"] = self.initial.get("nature") or Nature.OTHER
-        about, text = typed.get("about"), typed.get("text")
-        if not (about and text):
+        if "about" not in typed or not typed.get("text"):
             return typed
-        text, *typed["parts"] = [part.strip() for part in _SPLIT.split(text) if part.strip()] or [text]
-        if typed["parts"]:
-            text, *typed["parts"] = [_FIRSTLY.sub("", part) for part in (text, *typed["parts"])]
-        if typed["parts"] and self.item and "text" not in self.changed_data:
-            text, typed["parts"] = typed["text"], []
-        typed["text"] = text
-        if self._proposal and typed.get("nature") and typed.get("topic") == self["topic"].initial:
-            typed["topic"] = self._proposal.title_for(typed["nature"])
+        about = typed["about"] = typed["about"] or Subjects()
+        if (self._is_of_hall or self._source == BALLOT) and not about.single:
+            self.add_error("about", _("A remark in the hall or on a ballot is about one deputy. Enter the name."))
+            return typed
+        text = typed["text"] = self._first_part(typed)
+        if not self.item and self._may_be_public(about, text):
+            typed["nature"] = ""
+        if self.proposes_topic and typed.get("nature") and "nature" in self.changed_data and not self._has_new_topic:
+            typed["topic"] = self.sheet.proposer.topic_of(self.initial["text"], Nature(typed["nature"]))
         if not self.errors:
             self._check_decision(typed)
         if not self.item and self.sheet.is_known(about, typed.get("channel"), typed.get("day"), text):
             self._ask_if_said_twice(about, text)
         return typed
 
-    def _ask_if_said_twice(self, about: Assessment, text: str) -> None:
+    def _first_part(self, typed: dict[str, Any]) -> str:
+        """Split the text at each |. Return the first part, and put the others into `typed` as "parts"."""
+        parts: list[str] = [part.strip() for part in _SPLIT.split(typed["text"]) if part.strip()] or [typed["text"]]
+        if len(parts) > 1:
+            is_stored = self.item and "text" not in self.changed_data
+            parts = [typed["text"]] if is_stored else [_FIRSTLY.sub("", part) for part in parts]
+        typed["parts"] = parts[1:]
+        return parts[0]
+
+    def _ask_if_said_twice(self, about: Subjects, text: str) -> None:
         """Send the row back once. No field carries the proof that it was, so no merge of a stale page adds it."""
-        proof = tick_for(f"{about.pk}:{text}")
+        proof = tick_for(f"{about}:{text}")
         self.below = render_to_string("result/raised_note.html", {"prefix": self.prefix, "said_twice": proof})
         if self.data.get(self.add_prefix("twice")) != proof:
             self.add_error(None, _("Check this opinion, then save again."))
+
+    def _may_be_public(self, about: Subjects, text: str) -> bool:
+        """Return whether the row only says 问题 of what reads like a public matter. It then comes back to be sorted."""
+        if squeezed(self["nature"].data or "") not in ANY_PROBLEM:
+            return False
+        proposal = self.sheet.proposer.nature_of(text, has_subject=bool(about.assessments), names_problem=True)
+        return proposal != Nature.PROBLEM
+
+    @property
+    def _has_new_topic(self) -> bool:
+        return "topic" in self.changed_data
 
     @property
     def _source(self) -> str:
@@ -232,9 +261,11 @@ class OpinionSheetRow(SheetRow):
             return
         if self._outcome == SHARED and not typed.get("topic"):
             self.add_error("outcome", _("This row has no topic. Enter one, or empty this cell."))
-        is_decided = typed.get("passes") or self._outcome == SHARED or (self._is_of_hall and not self.item)
+        is_decided = typed.get("passes") or self._outcome == SHARED
         if is_decided and not typed["nature"] and self._source != RemarkKind.QUESTION:
             self.add_error("nature", _("Choose its kind."))
+        if typed["nature"] == Nature.PROBLEM and not typed["about"].assessments:
+            self.add_error("about", _("A problem of conduct must be about a deputy."))
 
     def _check_new(self, typed: dict[str, Any]) -> None:
         """Nothing that was typed is dropped without a word."""
@@ -256,26 +287,32 @@ class OpinionSheetRow(SheetRow):
         if "passes" in self.fields:
             return PASSED_ON if typed["passes"] else WAITING
         if self._is_of_hall:
-            return PASSED_ON
-        is_plain = typed["nature"] and not typed["parts"] and not self.sheet.markers[typed["about"]](typed["text"])
+            return PASSED_ON if self.item or typed["nature"] or self._source == RemarkKind.QUESTION else WAITING
+        is_plain = typed["nature"] and not typed["parts"] and not self.sheet.marker_of(typed["about"])(typed["text"])
         return PASSED_ON if is_plain else WAITING
 
     def _wording(self) -> str:
         """Return the words that take the place of the stored ones, or nothing if those stay."""
         typed = self.cleaned_data
         if self._outcome == SHARED:
-            return str(typed["topic"])
+            return str(typed["topic"]) if "outcome" in self.changed_data else ""
         if self.item and "text" in self.changed_data:
             return str(typed["text"])
         return ""
+
+    def _topic(self) -> str | None:
+        """Return the topic to be stored, or None if the stored one stays."""
+        topic = self.cleaned_data.get("topic", "")
+        return str(topic) if self._has_new_topic or (self.proposes_topic and topic) else None
 
     def _settlement(self) -> Settlement:
         """Only the office can tell praise from a problem, so the parts of a new opinion have no nature yet."""
         typed = self.cleaned_data
         if not (self.item or self._outcome) and says_nothing(typed["text"]):
             return Settlement(SET_ASIDE, reason=NO_OPINION)
-        nature = "" if typed["parts"] and not (self.item or self._is_of_hall or self._outcome) else typed["nature"]
-        return Settlement(self._state(), nature, self._wording(), typed.get("reason", ""), typed["about"])
+        is_unsorted = typed["parts"] and not (self.item or self._is_of_hall or self._outcome)
+        nature, topic = ("", None) if is_unsorted else (typed["nature"], self._topic())
+        return Settlement(self._state(), nature, self._wording(), typed.get("reason", ""), topic=topic)
 
     def save(self, by: Membership) -> None:
         """It has its own day, so it needs no recording."""
@@ -288,39 +325,41 @@ class OpinionSheetRow(SheetRow):
         self.sheet.left_waiting += (settlement.state == WAITING) + len(typed["parts"]) * (not self._is_of_hall)
 
     def _change(self, raised: Raised, settlement: Settlement, by: Membership) -> None:
-        typed, about, origin = self.cleaned_data, self.initial["about"], raised.origin
-        if typed["parts"]:
-            split_raised(assessment=about, origin=origin, parts=typed["parts"], by=by)
-        self._correct(origin, by)
-        if isinstance(origin, Opinion) and raised.shares_wording and settlement.state == WAITING:
-            restore_opinion(opinion=origin, by=by)
-        self._settle(about, origin, settlement, by)
+        typed, entries = self.cleaned_data, self.sheet.entries_of(raised)
+        for entry in entries:
+            self._split(entry, by)
+            self._correct(entry.origin, by)
+        if isinstance(raised.origin, Opinion):
+            for opinion in self._moved(entries, settlement, by):
+                self.sheet.batch.settle(self.sheet.subjects.get(opinion.assessment_id or 0), opinion, settlement)
+        else:
+            moved = replace(settlement, about=typed["about"].single)
+            self.sheet.batch.settle(self.initial["about"].single, raised.origin, moved)
         if settlement.state in {REFERRED, SET_ASIDE}:
-            self.sheet.still_listed += bool(_listed_as(origin))
-            return
-        if raised.is_problem and settlement.nature in {Nature.PRAISE, Nature.OTHER}:
-            self.sheet.no_longer_problems |= dict.fromkeys(_listed_as(origin), settlement.wording or typed["text"])
-        if isinstance(origin, Opinion) and (self._proposal or {"about", "nature", "topic"} & set(self.changed_data)):
-            self._file_under_topic(origin, settlement, had_one=bool(self._proposal or origin.topic_id))
+            self.sheet.still_listed += any(_listed_as(entry.origin) for entry in entries)
+        elif raised.is_problem and settlement.nature not in {"", Nature.PROBLEM}:
+            listed = (code for entry in entries for code in _listed_as(entry.origin))
+            self.sheet.no_longer_problems |= dict.fromkeys(listed, settlement.wording or typed["text"])
 
-    def _settle(self, about: Assessment, origin: Origin, settlement: Settlement, by: Membership) -> None:
-        """Leave to the sheet a waiting opinion that keeps its words and its deputy: it does all of a deputy at once."""
-        is_plain = not settlement.wording and settlement.about in {None, about}
-        is_plain &= settlement.state in {WAITING, PASSED_ON}
-        if not (is_plain and isinstance(origin, Opinion) and origin.is_waiting):
-            settle(assessment=about, origin=origin, settlement=settlement, by=by)
-            return
-        if placing := renaming(origin, settlement.nature):
-            self.sheet.renamed[about][placing.nature, placing.stand_alone].append(origin.pk)
-        if settlement.state == PASSED_ON:
-            self.sheet.decided[about].append(origin)
+    def _split(self, entry: Raised, by: Membership) -> None:
+        parts, about = self.cleaned_data["parts"], self.sheet.subjects.get(entry.assessment_id)
+        if parts and about:
+            split_raised(assessment=about, origin=entry.origin, parts=parts, by=by)
+        elif parts and isinstance(entry.origin, Opinion):
+            split_about_nobody(plan=self.sheet.plan, origin=entry.origin, parts=parts, by=by)
 
-    def _file_under_topic(self, opinion: Opinion, settlement: Settlement, *, had_one: bool = False) -> None:
-        """The sheet files all of a topic at once, so that a rectification item stays with them."""
-        typed = self.cleaned_data
-        if typed.get("topic") or had_one:
-            nature = Nature(settlement.nature or Nature.UNDECIDED)
-            self.sheet.filed[typed["about"]][typed["topic"], nature].append(opinion.pk)
+    def _moved(self, entries: Sequence[Raised], settlement: Settlement, by: Membership) -> list[Opinion]:
+        """Return the rows of the opinion, after giving it other subjects or its own words back if that is asked."""
+        opinions = [entry.origin for entry in entries if isinstance(entry.origin, Opinion)]
+        if entries[0].shares_wording and settlement.state == WAITING:
+            opinions = [restore_opinion(opinion=opinion, by=by) for opinion in opinions]
+        if self.cleaned_data["about"] == self.initial["about"]:
+            return opinions
+        if entries[0].is_put_away:
+            opinions = [put_back_opinion(opinion=opinion, by=by) for opinion in opinions]
+        moved = change_subjects(opinions=opinions, subjects=self.cleaned_data["about"].assessments, by=by)
+        self.sheet.batch.regroup(moved)
+        return moved
 
     def _correct(self, origin: Origin, by: Membership) -> None:
         """Put right the details of its source. A slip in the minutes is mended there, unless it has another wording."""
@@ -330,7 +369,6 @@ class OpinionSheetRow(SheetRow):
                 remark=origin,
                 text=origin.text if origin.wording else typed["text"],
                 answer=typed.get("answer", origin.answer),
-                is_problem=origin.is_problem,
                 raised_by=typed.get("speaker"),
                 kind=typed.get("channel", ""),
                 by=by,
@@ -341,18 +379,21 @@ class OpinionSheetRow(SheetRow):
 
     def _add(self, typed: dict[str, Any], settlement: Settlement, by: Membership) -> None:
         if typed["channel"] in IN_THE_HALL:
-            remark = self._add_remark(typed, by)
-            settle(assessment=typed["about"], origin=remark, settlement=settlement, by=by)
+            remark, about = self._add_remark(typed, by), typed["about"].single
+            self.sheet.batch.settle(about, remark, settlement)
             if typed["parts"]:
-                split_raised(assessment=typed["about"], origin=remark, parts=typed["parts"], by=by)
+                split_raised(assessment=about, origin=remark, parts=typed["parts"], by=by)
             return
         settlements = [settlement, *[Settlement(WAITING)] * len(typed["parts"])]
         if typed["channel"] == BALLOT:
             for text, settled in zip((typed["text"], *typed["parts"]), settlements, strict=True):
                 self._add_comment(typed | {"text": text}, settled)
-        else:
-            for opinion, settled in zip(self.added, settlements, strict=True):
-                self._settle_new(opinion, settled, by)
+            return
+        for about, opinions in self.added.items():
+            for opinion, settled in zip(opinions, settlements, strict=True):
+                self.sheet.batch.settle(about, opinion, settled)
+        if self.heard[0].heard_on == timezone.localdate() and not ("day" in self.fields and self["day"].data):
+            self.sheet.heard_today += self.heard
 
     @cached_property
     def heard(self) -> list[Heard]:
@@ -362,18 +403,17 @@ class OpinionSheetRow(SheetRow):
             return []
         day, place = typed.get("day") or timezone.localdate(), typed.get("place") or ""
         first = Heard(typed["channel"], day, typed["text"], place, self._settlement().nature)
-        return [first, *(replace(first, text=part, nature="") for part in typed["parts"])]
+        parts = [first, *(replace(first, text=part, nature="") for part in typed["parts"])]
+        is_joint = len(typed["about"].assessments) > 1
+        return [replace(part, joint_code=uuid4().hex) for part in parts] if is_joint else parts
 
-    def _settle_new(self, opinion: Opinion, settlement: Settlement, by: Membership) -> None:
-        typed, about = self.cleaned_data, self.cleaned_data["about"]
-        if opinion.heard_on == timezone.localdate() and not ("day" in self.fields and self["day"].data):
-            self.sheet.heard_today.append(opinion)
-        self._settle(about, opinion, settlement, by)
-        if settlement.state in {WAITING, PASSED_ON} and not typed["parts"]:
-            self._file_under_topic(opinion, settlement)
+    @cached_property
+    def added(self) -> dict[Assessment | None, list[Opinion]]:
+        """Return what the sheet has stored of `heard`, for each subject or for nobody."""
+        return {}
 
     def _add_remark(self, typed: dict[str, Any], by: Membership) -> Remark:
-        about = typed["about"]
+        about = typed["about"].single
         if about.pk not in self.sheet.turns:
             raise NotHeard(name=about.subject.name)
         said = {"text": typed["text"], "raised_by": typed.get("speaker", ""), "answer": typed.get("answer", "")}
@@ -381,7 +421,7 @@ class OpinionSheetRow(SheetRow):
 
     def _add_comment(self, typed: dict[str, Any], settlement: Settlement) -> None:
         """The sheet stores all of a deputy at once, so that the order of typing is kept nowhere."""
-        about = typed["about"]
+        about = typed["about"].single
         if not takes_comments(about):
             raise NoBallotComments(least=rules_of(about.plan).smallest_group)
         comment = VoterRemark(text=typed["text"])

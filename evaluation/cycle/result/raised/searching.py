@@ -8,8 +8,8 @@ from evaluation.base.core.tables import word_filter
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.queries import read_by, reviewed_by
-from evaluation.cycle.opinion.states import OpinionState
+from evaluation.cycle.opinion.queries import handler, read_by, reviewed_by
+from evaluation.cycle.opinion.states import ABOUT_NOBODY, OpinionState
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.result.models import VoterRemark
@@ -55,12 +55,21 @@ def referrals(by: Membership, *, all_years: bool = False) -> list[tuple[str, Hit
         read.filter(has_one).select_related("plan", "mandate__deputy").order_by("-plan__year", "order", "pk")
     )
     gathered = everything_raised([about.pk for about in subjects], opinion_is_referred) if subjects else {}
-    return [
+    about_subjects = [
         (raised.reason, _hit(raised.origin.text, about, raised, reads_raw=True))
         for about in subjects
         for raised in gathered[about.pk]
         if raised.state == RaisedState.REFERRED or (isinstance(raised.origin, Opinion) and raised.origin.referred_to)
     ]
+    unaddressed = Opinion.objects.filter(opinion_is_referred, handler(by), in_plan__congress=by.congress_id)
+    unaddressed = unaddressed.filter(Q() if all_years else Q(in_plan__state=PlanState.RUNNING))
+    return [*about_subjects, *map(_referral_about_nobody, unaddressed.select_related("in_plan"))]
+
+
+def _referral_about_nobody(opinion: Opinion) -> tuple[str, Hit]:
+    facts = [opinion.subject_name, opinion.plan.year, SOURCES[opinion.channel]]
+    page = reverse("opinion_sheet", args=[opinion.plan.code], query={"about": ABOUT_NOBODY})
+    return opinion.state_reason, Hit(opinion.text, page, " · ".join(map(str, facts)))
 
 
 def _hit(text: str, about: Assessment, raised: Raised, *, reads_raw: bool) -> Hit:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from copy import copy
 from dataclasses import dataclass
 from typing import Any
+from uuid import NAMESPACE_OID, uuid5
 
 from django.db.models import Q, QuerySet
 
@@ -16,26 +17,27 @@ from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.models import AgendaItem, Remark
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.opinion import checks
-from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
+from evaluation.cycle.opinion.actions.arranging import Placing, arrange_about_nobody, arrange_opinions, clean_label
 from evaluation.cycle.opinion.actions.correcting import correct_opinion
 from evaluation.cycle.opinion.actions.settling import (
     put_back_opinion,
     refer_opinion,
+    release_about_nobody,
     release_opinions,
     reword_opinion,
     set_aside_opinion,
 )
-from evaluation.cycle.opinion.errors import BodyMissing, BuiltOn, NotCollected, ReasonMissing
+from evaluation.cycle.opinion.errors import BodyMissing, BuiltOn, NeedsSubject, NotCollected, ReasonMissing
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import handler, is_cited, raw_reader
 from evaluation.cycle.opinion.rules import LONGEST_CELL
 from evaluation.cycle.opinion.states import Nature, OpinionState, fields_of
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.relations import stands_to
 from evaluation.cycle.result.errors import NotHeard
 from evaluation.cycle.result.models import RemarkState, VoterRemark
 from evaluation.cycle.result.raised.gathering import Assessments, Origin, RaisedState
-from evaluation.cycle.result.raised.transitions import SETTLE_RAISED, SPLIT_RAISED
+from evaluation.cycle.result.raised.transitions import SETTLE_RAISED, SPLIT_ABOUT_NOBODY, SPLIT_RAISED
 from evaluation.cycle.result.remark_wording import reword
 
 WAITING, PASSED_ON, REFERRED, SET_ASIDE = RaisedState
@@ -56,11 +58,12 @@ _OF_A_COMMENT = {
 
 @dataclass(frozen=True, slots=True)
 class Settlement:
-    """What the office says of one thing. Without a `nature`, a `wording` or an `about`, that stays as it is.
+    """What the office says of one thing. Without `nature`, `wording`, `about` or `topic`, that stays as it is.
 
     wording  words that somebody has read, and that can go to the deputy
     reason   why it is set aside, or to whom it is referred
     about    the subject to whom it is moved
+    topic    its topic across the plan
     """
 
     state: RaisedState
@@ -68,6 +71,7 @@ class Settlement:
     wording: str = ""
     reason: str = ""
     about: Assessment | None = None
+    topic: str | None = None
 
     def checked_reason(self) -> str:
         """Return the reason as it is stored. Raises BodyMissing, ReasonMissing, TextTooLong."""
@@ -88,34 +92,54 @@ def turns_in_the_hall(assessments: Sequence[Assessment] | Assessments) -> dict[i
 
 
 @atomic_action
-def settle(*, assessment: Assessment, origin: Origin, settlement: Settlement, by: Membership) -> None:
+def settle(*, assessment: Assessment | None, origin: Origin, settlement: Settlement, by: Membership) -> None:
     """Carry out the settlement of something about `assessment`, whatever its state was. The raw words are kept.
 
     Raises NotAllowed, BuiltOn, NotHeard, BodyMissing, ReasonMissing, and what the actions on opinions raise.
     """
     if isinstance(origin, Opinion):
         _settle_opinion(Opinion.objects.get(pk=origin.pk), settlement, by)
-    else:
+    elif assessment:
         settle_raised(assessment=assessment, origin=origin, settlement=settlement, by=by)
+    else:
+        raise NeedsSubject
 
 
-def renaming(opinion: Opinion, nature: str) -> Placing | None:
-    """Return what gives the opinion this nature and takes it out of its topic, or None if it has that nature."""
-    if all(getattr(opinion, name) == value for name, value in fields_of(nature).items()):
+def placing_of(opinion: Opinion, settlement: Settlement) -> Placing | None:
+    """Return what gives the opinion its new kind and topic, or None if it has them. A new kind leaves its group."""
+    is_renamed = any(getattr(opinion, name) != value for name, value in fields_of(settlement.nature).items())
+    if not is_renamed and settlement.topic is None:
         return None
-    return Placing([opinion.pk], Nature(nature), stand_alone=bool(opinion.topic_id))
+    nature = Nature(settlement.nature or Nature.UNDECIDED)
+    return Placing([opinion.pk], nature, stand_alone=is_renamed and bool(opinion.topic_id), label=settlement.topic)
+
+
+def arrange(about: Assessment | Plan, placings: Sequence[Placing], by: Membership) -> None:
+    """Place opinions about a deputy, or those of a plan that are about nobody."""
+    if isinstance(about, Plan):
+        arrange_about_nobody(plan=about, placings=placings, by=by)
+    else:
+        arrange_opinions(assessment=about, placings=placings, by=by)
+
+
+def release(about: Assessment | Plan, opinions: Sequence[Opinion], by: Membership) -> None:
+    """Release opinions about a deputy, or those of a plan that are about nobody."""
+    if isinstance(about, Plan):
+        release_about_nobody(plan=about, opinions=opinions, by=by)
+    else:
+        release_opinions(assessment=about, opinions=opinions, by=by)
 
 
 def _settle_opinion(opinion: Opinion, settlement: Settlement, by: Membership) -> None:
     reason, about = settlement.checked_reason(), settlement.about or opinion.assessment
-    is_renamed = renaming(opinion, settlement.nature) is not None
-    is_changed = is_renamed or settlement.wording or about != opinion.assessment or settlement.state != REFERRED
-    if opinion.state == OpinionState.SET_ASIDE or (opinion.state == OpinionState.REFERRED and is_changed):
+    is_changed = placing_of(opinion, settlement) or settlement.wording or about != opinion.assessment
+    stays_referred = settlement.state == REFERRED and not is_changed
+    if opinion.state == OpinionState.SET_ASIDE or (opinion.state == OpinionState.REFERRED and not stays_referred):
         opinion = put_back_opinion(opinion=opinion, by=by)
     if about != opinion.assessment:
         opinion = correct_opinion(opinion=opinion, assessment=about, by=by)
-    if placing := renaming(opinion, settlement.nature):
-        arrange_opinions(assessment=about, placings=[placing], by=by)
+    if placing := placing_of(opinion, settlement):
+        arrange(about or opinion.plan, [placing], by)
     if settlement.wording:
         opinion = reword_opinion(opinion=opinion, text=settlement.wording, by=by)
     if settlement.state == REFERRED:
@@ -123,7 +147,7 @@ def _settle_opinion(opinion: Opinion, settlement: Settlement, by: Membership) ->
     elif settlement.state == SET_ASIDE:
         set_aside_opinion(opinion=opinion, reason=reason, by=by)
     elif settlement.state == PASSED_ON:
-        release_opinions(assessment=about, opinions=[opinion], by=by)
+        release(about or opinion.plan, [opinion], by)
     elif not opinion.is_waiting:
         put_back_opinion(opinion=opinion, by=by)
 
@@ -179,6 +203,8 @@ def apply_settlement(row: Remark | VoterRemark, settlement: Settlement) -> None:
     row.state_reason = settlement.checked_reason()
     for name, value in fields_of(settlement.nature).items():
         setattr(row, name, value)
+    if settlement.topic is not None:
+        row.label = clean_label(settlement.topic)
     row.state = (_OF_A_REMARK if isinstance(row, Remark) else _OF_A_COMMENT)[settlement.state]
     if settlement.wording:
         _word(row, settlement.wording)
@@ -204,20 +230,35 @@ def split_raised(*, assessment: Assessment, origin: Origin, parts: Sequence[str]
     The parts wait without a nature, unless they were said openly in the hall: those keep the nature of the whole.
     `origin` stays as it is: whoever splits it words it anew. Raises NotAllowed, EmptyText, TooLong, TextTooLong.
     """
-    row = _handled(origin, assessment, by).get()
+    _split(_handled(origin, assessment, by).get(), parts)
+    return Logged(None)
+
+
+@action(SPLIT_ABOUT_NOBODY)
+def split_about_nobody(*, plan: Plan, origin: Opinion, parts: Sequence[str], by: Membership) -> Logged[None]:
+    """Do `split_raised` for an opinion that concerns no deputy."""
+    row = plan.opinions_about_nobody.filter(handler(by), pk=origin.pk).first()
+    if row is None:
+        raise NotAllowed(role=by.get_role_display())
+    _split(row, parts)
+    return Logged(None)
+
+
+def _split(row: Origin, parts: Sequence[str]) -> None:
     for text in parts:
         part = copy(row)
-        part.pk, part.state_reason = None, ""
+        part.pk, part.state_reason, part.label = None, "", ""
         if isinstance(part, Remark):
             part.text, part.wording, part.state = checks.clean_text(text, LONGEST_CELL), "", OpinionState.KEPT
         else:
-            part.is_problem, part.is_public, part.is_praise, part.label = False, False, None, ""
+            part.is_problem, part.is_public, part.is_praise = False, False, None
             part.state = OpinionState.UNREAD  # the value of both tables
             _word(part, text)
         if isinstance(part, Opinion):
-            part.topic, part.shows_wording = None, False
+            part.topic, part.shows_wording, part.stands_alone = None, False, False
+            if part.joint_code:  # the same part of each deputy's row gets the same code
+                part.joint_code = uuid5(NAMESPACE_OID, f"{part.joint_code}:{text}").hex
         part.save(force_insert=True)
         first = "made_on" if isinstance(row, Opinion) else "at" if isinstance(row, Remark) else ""
         if first:  # saving has put today there
             QuerySet(type(row)).filter(pk=part.pk).update(**{first: getattr(row, first)})
-    return Logged(None)

@@ -1,14 +1,15 @@
 """The one sheet on which opinions, remarks in the hall and comments on ballots are entered, read and passed on."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from functools import cached_property
-from itertools import islice
+from itertools import chain, islice
 from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.db.models import prefetch_related_objects
+from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField
@@ -17,24 +18,24 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Attendee, Remark
 from evaluation.cycle.meeting.transitions import ADD_REMARK
-from evaluation.cycle.opinion.actions.arranging import Placing, arrange_opinions
-from evaluation.cycle.opinion.actions.collecting import add_opinions
-from evaluation.cycle.opinion.actions.settling import release_opinions
+from evaluation.cycle.opinion.actions.collecting import Heard, add_opinion_about_nobody, add_opinions
+from evaluation.cycle.opinion.checks import open_channels
 from evaluation.cycle.opinion.closing import close_all
-from evaluation.cycle.opinion.marking import Marker, markers_of
+from evaluation.cycle.opinion.marking import Marker, delegates_in
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import collectable, read_by, reviewed_by, topics_of_office, within_reach
-from evaluation.cycle.opinion.states import Channel, Nature
-from evaluation.cycle.opinion.topics.proposals import Proposal, propose_topics
-from evaluation.cycle.opinion.transitions import ADD, ARRANGE, RELEASE, REWORD
+from evaluation.cycle.opinion.states import ABOUT_NOBODY, Channel
+from evaluation.cycle.opinion.topics.proposals import Proposer
+from evaluation.cycle.opinion.transitions import ADD, ADD_ABOUT_NOBODY, ARRANGE, RELEASE, REWORD
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import listed_in, rules_of
-from evaluation.cycle.plan.sheets.forms import Sheet, faults_shown_at
-from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow, faults_shown_at
+from evaluation.cycle.result.raised.batch import Batch
 from evaluation.cycle.result.raised.comments import add_comments, takes_comments
-from evaluation.cycle.result.raised.gathering import BALLOT, SOURCES, Raised, RaisedState, everything_raised
-from evaluation.cycle.result.raised.rows import IN_THE_HALL, OpinionSheetRow
+from evaluation.cycle.result.raised.gathering import BALLOT, NO_SUBJECT, SOURCES, Raised, RaisedState, everything_raised
+from evaluation.cycle.result.raised.rows import IN_THE_HALL, OpinionSheetRow, lacks_topic, present_words
 from evaluation.cycle.result.raised.settling import turns_in_the_hall
+from evaluation.cycle.result.raised.subjects import Subjects
 from evaluation.cycle.result.raised.transitions import SETTLE_RAISED
 
 if TYPE_CHECKING:
@@ -47,13 +48,15 @@ _MOST_WAITING = 100
 class OpinionSheet(Sheet):
     """The office has a row for each thing that was raised; anybody else for each that they typed.
 
-    `?about=` narrows it to one deputy, and `?source=` names the source of new rows.
+    `?about=` narrows it to one deputy or to nobody, `?topic=` to one topic. `?source=` is the source of new rows.
     `?topics=all` proposes topics for the rows that were passed on too, and not only for those that wait.
     `released` and `left_waiting` count what `save` did.
     """
 
     row_class = OpinionSheetRow
-    repeated_actions = (ADD.name, ARRANGE.name, RELEASE.name, REWORD.name, ADD_REMARK.name, SETTLE_RAISED.name)
+    repeated_actions = tuple(
+        repeated.name for repeated in (ADD, ADD_ABOUT_NOBODY, ARRANGE, RELEASE, REWORD, ADD_REMARK, SETTLE_RAISED)
+    )
     use_required_attribute = False
     channel = forms.ChoiceField(label=_("Source"))
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
@@ -70,46 +73,60 @@ class OpinionSheet(Sheet):
         self.subjects = {about.pk: about for about in self.deputies}
         self.collecting = list(collectable(by).filter(pk__in=own))
         self.read = set(read_by(by).filter(plan=plan).values_list("pk", flat=True))
-        # where nothing is collected, fed back or rectified, nothing depends on the kind of a remark
-        using_kinds = (Stage.OPINIONS, Stage.FEEDBACK, Stage.RECTIFICATION)
-        self.asks_for_kinds = not plan.is_year or any(map(rules_of(plan).has, using_kinds))
         self.turns = turns_in_the_hall(self.deputies)
         self.only = next((about for about in self.deputies if about.code == request.GET.get("about")), None)
-        self.stored = list(self._stored(by))
+        self.is_narrowed = bool(self.only) or request.GET.get("about") == ABOUT_NOBODY or "topic" in request.GET
+        self._entries = _by_row(self._readable(plan, by))
+        self.stored = [entries[0] for entries in self._entries.values()]
         self.shown = list(items) or self._shown(request)
         self.proposes_for_all = request.GET.get("topics") == "all"
-        # by deputy, and by the title and nature of a topic: the IDs of the opinions that are put under it
-        self.filed: dict[Assessment, dict[tuple[str, Nature], list[int]]] = defaultdict(lambda: defaultdict(list))
-        # by deputy, and by a new nature and whether it leaves its topic: the IDs of the opinions that get it
-        self.renamed: dict[Assessment, dict[tuple[Nature, bool], list[int]]] = defaultdict(lambda: defaultdict(list))
-        self.decided: dict[Assessment, list[Opinion]] = defaultdict(list)
+        self.batch = Batch(plan, by)
         self.comments: dict[Assessment, list[VoterRemark]] = defaultdict(list)
         self.released = self.left_waiting = 0
-        self.heard_today: list[Opinion] = []  # new ones that took today from the sheet
+        self.heard_today: list[Heard] = []  # new ones that took today from the sheet
         self.still_listed = 0  # things that were referred or set aside, and have an open item
         self.no_longer_problems: dict[str, str] = {}  # that have one too: their words, by its code
+        self._markers: dict[Subjects, Marker] = {}
         super().__init__(request, plan, self.shown)
+        if not self.is_bound and (first := next((row for row in self.rows if _is_to_tick(row)), None)):
+            first.fields["passes"].widget.attrs["autofocus"] = "autofocus"
 
-    def _stored(self, by: Membership) -> Iterator[Raised]:
-        gathered = everything_raised(list(self.subjects))
-        for about in self.subjects:
-            yield from (raised for raised in gathered[about] if about in self.read or _typist_of(raised) == by.pk)
+    def _readable(self, plan: Plan, by: Membership) -> Iterator[Raised]:
+        gathered = everything_raised(list(self.subjects), nobody_in=[plan.pk])
+        for about in (NO_SUBJECT, *self.subjects):
+            reads_all = about in self.read or (about == NO_SUBJECT and by.role == Role.ORGANISER)
+            yield from (raised for raised in gathered[about] if reads_all or _typist_of(raised) == by.pk)
+
+    def entries_of(self, raised: Raised) -> list[Raised]:
+        """Return the entries that the row of this one stands for: one for each deputy whom it is about."""
+        return self._entries.get(raised.key, [raised])
+
+    def subjects_of(self, raised: Raised) -> Subjects:
+        numbers = (entry.assessment_id for entry in self.entries_of(raised))
+        return Subjects.of(self.subjects[number] for number in numbers if number != NO_SUBJECT)
 
     def _shown(self, request: MemberRequest) -> list[Raised]:
         """What waits comes first. A row that was on the page stays, whatever has come in since."""
-        chosen = [raised for raised in self.stored if not self.only or raised.assessment_id == self.only.pk]
-        if len(chosen) > _MOST_ROWS and not self.only:
+        chosen = [raised for raised in self.stored if self._is_asked_for(raised, request.GET)]
+        if len(chosen) > _MOST_ROWS and not self.is_narrowed:
             chosen = [raised for raised in chosen if raised.state == RaisedState.WAITING][:_MOST_WAITING]
         keys = {raised.key for raised in chosen}
         shown = [raised for raised in self.stored if raised.key in keys or f"row{raised.key}-text" in request.POST]
         return sorted(shown, key=lambda raised: raised.state != RaisedState.WAITING)
+
+    def _is_asked_for(self, raised: Raised, query: QueryDict) -> bool:
+        if "topic" in query:
+            return raised.is_passed_on and raised.topic == query["topic"]
+        if query.get("about") == ABOUT_NOBODY:
+            return raised.assessment_id == NO_SUBJECT
+        return not self.only or any(entry.assessment_id == self.only.pk for entry in self.entries_of(raised))
 
     def key_of(self, item: Raised) -> object:
         return item.key
 
     def prepare(self) -> None:
         rules = rules_of(self.plan)
-        named = rules.channels
+        named = open_channels(self.plan)
         self.takes_web = Channel.WEB in named
         self.channels = [(value, label) for value, label in Channel.choices if value in named and value != Channel.WEB]
         self.takes_comments = any(about.pk in self.read and takes_comments(about, rules) for about in self.deputies)
@@ -127,31 +144,26 @@ class OpinionSheet(Sheet):
         self._drop_unused()
 
     @cached_property
-    def _standing_opinions(self) -> list[Opinion]:
-        """Return those that wait or were passed on, about each deputy who has a row here."""
-        subjects = {raised.assessment_id for raised in self.shown}
-        standing = (raised.origin for raised in self.stored if not raised.is_put_away)
-        return [origin for origin in standing if isinstance(origin, Opinion) and origin.assessment_id in subjects]
-
-    @cached_property
-    def proposals(self) -> dict[int, Proposal]:
-        """Return the proposed topics, by the ID of their opinion."""
-        opinions = self._standing_opinions
-        return propose_topics(opinions, topics_of_office(self.plan.congress_id)) if opinions else {}
+    def proposer(self) -> Proposer:
+        labelled = ((present_words(raised.origin), raised.topic) for raised in self.stored if not raised.is_put_away)
+        return Proposer(topics_of_office(self.plan.congress_id), labelled, about_deputies=self.plan.is_about_deputies)
 
     @property
     def could_propose_more(self) -> bool:
         """Return whether `?topics=all` would propose a further topic."""
-        passed_on = (raised.origin.pk for raised in self.shown if raised.is_collected and raised.is_passed_on)
-        return not self.proposes_for_all and any(number in self.proposals for number in passed_on)
+        lacking = (raised for raised in self.shown if raised.is_passed_on and lacks_topic(raised))
+        return not self.proposes_for_all and any(self.proposer.topic_of(one.wording, one.nature) for one in lacking)
 
     def _titles(self) -> list[str]:
-        return sorted({opinion.topic.title for opinion in self._standing_opinions if opinion.topic})
+        """Return the topics that the plan has, and then the others of the office's list."""
+        used = sorted({raised.topic for raised in self.stored} - {""})
+        return list(dict.fromkeys([*used, *(topic.title for topic in self.proposer.topics.topics)]))
 
     def _offer_sources(self, sources: list[tuple[str, Any]]) -> None:
         asked = self.request.GET.get("source") or (IN_THE_HALL[0] if self.turns and not self.collecting else "")
         field: Any = self.fields["channel"]
-        field.choices = sources if len(sources) == 1 else [("", "—"), *sources]
+        is_plain = sum(source != Channel.SURVEY for source, _label in sources) == 1  # a survey is imported as a rule
+        field.choices = sources if is_plain else [("", "—"), *sources]
         field.initial = asked if asked in dict(sources) else None
 
     def _drop_unused(self) -> None:
@@ -165,12 +177,8 @@ class OpinionSheet(Sheet):
         self.folded = ("day", "place", "outcome", "reason", *["topic"] * is_of_hall)
         if not self.shown:
             del self.columns["outcome"], self.columns["reason"]
-        if not any(raised.is_collected for raised in self.shown):
-            del self.columns["topic"]
         if all(isinstance(raised.origin, Remark) and raised.state != RaisedState.WAITING for raised in self.shown):
             del self.columns["passes"]
-        if not self.asks_for_kinds:
-            del self.columns["nature"]
         unused = [
             *["day", "place"] * (is_of_hall and not self.collecting and "day" not in self.data),
             *["closes", "closed_on"] * (not self.collecting),
@@ -192,20 +200,22 @@ class OpinionSheet(Sheet):
             self.fields["channel"].required = any(not row["channel"].data for row in new_rows)
         super().full_clean()
 
-    @cached_property
-    def markers(self) -> dict[Assessment, Marker]:
-        """They also know by name who was at a meeting."""
-        markers = markers_of(self.deputies)
-        present = Attendee.objects.filter(meeting__in={turn.meeting_id for turn in self.turns.values()})
-        names = set(present.values_list("name", flat=True))
-        for marker in markers.values():
-            marker.names |= names
-        return markers
+    def marker_of(self, about: Subjects) -> Marker:
+        """Return what marks a text about these subjects. It also knows by name who was at a meeting."""
+        if about not in self._markers:
+            self._markers[about] = Marker(self.plan, about.assessments, self._people)
+        return self._markers[about]
 
-    def is_known(self, about: Assessment, source: str | None, day: date | None, text: str) -> bool:
-        """Return whether these words are stored already: of an opinion, for the same day."""
-        is_opinion = source not in {*IN_THE_HALL, BALLOT}
-        return (about.pk, day if is_opinion else source, "".join(text.split())) in self._known
+    @cached_property
+    def _people(self) -> list[tuple[int | None, str]]:
+        present = Attendee.objects.filter(meeting__in={turn.meeting_id for turn in self.turns.values()})
+        return [*delegates_in(self.plan), *((None, name) for name in present.values_list("name", flat=True))]
+
+    def is_known(self, about: Subjects, source: str | None, day: date | None, text: str) -> bool:
+        """Return whether these words are stored already about any of them: of an opinion, for the same day."""
+        said = day if source not in {*IN_THE_HALL, BALLOT} else source, "".join(text.split())
+        numbers = [subject.pk for subject in about.assessments] or [NO_SUBJECT]
+        return any((number, *said) in self._known for number in numbers)
 
     @cached_property
     def _known(self) -> set[tuple[int, object, str]]:
@@ -215,7 +225,7 @@ class OpinionSheet(Sheet):
                 getattr(raised.origin, "heard_on", raised.source),
                 "".join(getattr(raised.origin, "own_words", raised.origin.text).split()),
             )
-            for raised in self.stored
+            for raised in chain.from_iterable(self._entries.values())
         }
 
     @property
@@ -235,27 +245,23 @@ class OpinionSheet(Sheet):
         self._add_opinions(rows, by)
         super().save_rows([row for row in rows if not row.errors], by)
         if not self.faulty_rows:
-            self._place_and_release(by)
+            self.batch.write()
 
     def _add_opinions(self, rows: Sequence[OpinionSheetRow], by: Membership) -> None:
-        by_deputy = defaultdict(list)
+        by_subject: dict[Assessment | None, list[OpinionSheetRow]] = defaultdict(list)
         for row in rows:
-            if row.heard:
-                by_deputy[row.cleaned_data["about"]].append(row)
-        for about, own in by_deputy.items():
+            for about in (row.cleaned_data["about"].assessments or [None]) if row.heard else ():
+                by_subject[about].append(row)
+        for about, own in by_subject.items():
             with faults_shown_at(*own):
-                added = iter(add_opinions(assessment=about, heard=[one for row in own for one in row.heard], by=by))
+                added = iter(self._write(about, [heard for row in own for heard in row.heard], by))
                 for row in own:
-                    row.added = list(islice(added, len(row.heard)))
+                    row.added[about] = list(islice(added, len(row.heard)))
 
-    def _place_and_release(self, by: Membership) -> None:
-        for about, renamed in self.renamed.items():
-            placings = [Placing(numbers, nature, stand_alone=leaves) for (nature, leaves), numbers in renamed.items()]
-            arrange_opinions(assessment=about, placings=placings, by=by)
-        for about, opinions in self.decided.items():
-            release_opinions(assessment=about, opinions=opinions, by=by)
-        for about, filed in self.filed.items():
-            arrange_opinions(assessment=about, placings=list(self._placings(about, filed)), by=by)
+    def _write(self, about: Assessment | None, said: Sequence[Heard], by: Membership) -> list[Opinion]:
+        if about:
+            return add_opinions(assessment=about, heard=said, by=by)
+        return [add_opinion_about_nobody(plan=self.plan, heard=heard, by=by) for heard in said]
 
     def finish(self, by: Membership) -> None:
         for about, comments in self.comments.items():
@@ -263,15 +269,17 @@ class OpinionSheet(Sheet):
         if self.cleaned_data.get("closes"):
             close_all(self.collecting, by, self.cleaned_data.get("closed_on"))
 
-    def _placings(self, about: Assessment, filed: Mapping[tuple[str, Nature], list[int]]) -> Iterator[Placing]:
-        """Rows of one deputy with the same title and the same nature are one topic."""
-        stored = {
-            (opinion.topic.title, opinion.nature): opinion.topic_id
-            for opinion in self._standing_opinions
-            if opinion.topic and opinion.assessment_id == about.pk
-        }
-        for (title, nature), numbers in filed.items():
-            yield Placing(numbers, nature, title or None, stored.get((title, nature)), stand_alone=not title)
+
+def _by_row(entries: Iterable[Raised]) -> dict[str, list[Raised]]:
+    """Join the entries of an opinion about several deputies, as far as they agree. The key is that of the first."""
+    alike: dict[tuple[str, ...], list[Raised]] = defaultdict(list)
+    for raised in entries:
+        alike[raised.statement, raised.state, raised.nature, raised.topic, raised.origin.text].append(raised)
+    return {joined[0].key: joined for joined in alike.values()}
+
+
+def _is_to_tick(row: SheetRow) -> bool:
+    return bool(row.item) and row.item.state == RaisedState.WAITING
 
 
 def _typist_of(raised: Raised) -> int | None:

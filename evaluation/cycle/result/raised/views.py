@@ -13,11 +13,13 @@ from django.views.decorators.http import require_http_methods
 
 from evaluation.base.core.views import answer
 from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.queries import reviewed_by, within_reach
+from evaluation.cycle.opinion.states import ABOUT_NOBODY
 from evaluation.cycle.opinion.transitions import ADD_WORDS
 from evaluation.cycle.opinion.views.opinions import reviewed_plan
 from evaluation.cycle.plan.queries import due_on
-from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.states import PlanState, Stage
 from evaluation.cycle.result.raised.gathering import count_waiting
 from evaluation.cycle.result.raised.late_sheet import LateSheet
 from evaluation.cycle.result.raised.sheet import OpinionSheet
@@ -30,12 +32,14 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
     """It stays while something of this save waits. Else it returns to the year, or with `?then=telling` to that."""
     plan, by = reviewed_plan(request, code), request.membership
     off_the_list = reviewed_by(by).filter(plan=plan, code=request.GET.get("about", "").replace("\0", ""))
-    if about := off_the_list.exclude(pk__in=within_reach(by).values("pk")).first():
-        late = LateSheet(request, about)
+    about = off_the_list.exclude(pk__in=within_reach(by).values("pk")).first()
+    if about or (request.GET.get("about") == ABOUT_NOBODY and plan.state != PlanState.RUNNING):
+        late = LateSheet(request, plan, about)
         stay = redirect(request.get_full_path())
         return answer(request, late.save, late, template="result/late_sheet.html", message=_("Saved."), then=stay)
     sheet = OpinionSheet(request, plan)
     facts = {"may_add_words": ADD_WORDS.role_may(by)}
+    nobody_in = [plan.pk] if by.role == Role.ORGANISER else []
 
     def go_on(saved: int) -> HttpResponse:
         if saved:
@@ -57,11 +61,13 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
             messages.success(request, _("Collection closed."))
         if sheet.left_waiting:
             said = _("Opinions waiting: %(count)s. Read each one, give it its kind, and tick it.")
-            messages.warning(request, said % {"count": max(count_waiting(list(sheet.read)), sheet.left_waiting)})
-        elif sheet.cleaned_data.get("closes") and (unread := count_waiting(list(sheet.read))):
+            messages.warning(
+                request, said % {"count": max(count_waiting(list(sheet.read), nobody_in), sheet.left_waiting)}
+            )
+        elif sheet.cleaned_data.get("closes") and (unread := count_waiting(list(sheet.read), nobody_in)):
             said = _("Opinions that wait, and have not been passed on: %s.") % unread
             messages.warning(request, format_html('<a href="{}">{}</a>', request.path, said))
-        if sheet.left_waiting or sheet.only:
+        if sheet.left_waiting or sheet.is_narrowed:
             return redirect(request.get_full_path())
         return redirect("telling_sheet" if request.GET.get("then") == "telling" else "year_of", code)
 

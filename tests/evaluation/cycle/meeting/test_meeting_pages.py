@@ -216,7 +216,7 @@ def test_the_run_sheet_leads_through_the_whole_meeting(hall: Make, people: Peopl
     step("scrutineers")
     step("box")
     browser.post(address("start_clock", here, 1))
-    said = {"kind": "question", "text": "路灯何时修？", "raised_by": "委员01", "is_problem": "on", "back": "run_sheet"}
+    said = {"kind": "question", "text": "路灯何时修？", "raised_by": "委员01", "nature": "problem", "back": "run_sheet"}
     assert browser.post(address("add_remark", here, 1), said).headers["Location"] == page
     assert "路灯何时修" in browser.get(page).content.decode()
     browser.post(address("pause_clock", here, 1))
@@ -279,7 +279,7 @@ def test_minutes_are_completed_afterwards(hall: Make, people: People, signed_in:
     assert browser.post(address("add_remark", here, 1), {"kind": "comment", "text": ""}).status_code == 422
     browser.post(address("add_remark", here, 1), {"kind": "comment", "text": "履职扎实"})
     remark = Remark.objects.get()
-    browser.post(address("change_remark", here, 1, remark.pk), {"text": remark.text, "is_problem": "on"})
+    browser.post(address("change_remark", here, 1, remark.pk), {"text": remark.text, "nature": "problem"})
     assert Remark.objects.get().is_problem is True
     assert "履职扎实" in browser.get(address("minutes", here)).content.decode()
 

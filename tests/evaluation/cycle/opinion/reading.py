@@ -12,12 +12,13 @@ LAMPS, WATER = "路灯和夜间照明问题", "生活用水问题"
 
 
 def arrive(about, *texts, **values):
-    """Each was said to raise a problem, unless `values` says otherwise."""
+    """Each was said to raise a problem of the deputy's own, unless `values` says otherwise."""
     values = {"channel": "visit", "heard_on": date(2026, 11, 8), "state": "unread", "is_problem": True, **values}
+    values.setdefault("is_praise", False if values["is_problem"] else None)
     return Opinion.objects.bulk_create(Opinion(assessment=about, text=text, **values) for text in texts)
 
 
-def sheet(client, about, **query):
+def sheet(client, about, /, **query):
     """Open the sheet of a plan, or of one deputy."""
     plan, only = (about, {}) if isinstance(about, Plan) else (about.plan, {"about": about.code})
     return Tab(client, reverse("opinion_sheet", args=[plan.code], query=only | query), "page_token")

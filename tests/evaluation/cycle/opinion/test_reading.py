@@ -62,9 +62,9 @@ def test_no_other_cell_passes_a_row_on(about, clerk, column, typed):
 
 def test_a_tick_without_a_kind_asks_for_the_kind(about, clerk):
     (opinion,) = arrive(about, "降压药老缺货", is_problem=False)
-    refused = tick(sheet(clerk, about), opinion).press()
+    refused = tick(sheet(clerk, about), opinion).enter(cell(opinion, "nature"), "").press()
     assert ("请选择性质" in refused.text, summary(about)) == (True, [])
-    refused.enter(cell(opinion, "nature"), "问题").press()
+    refused.enter(cell(opinion, "nature"), "履职问题").press()
     assert summary(about) == [("降压药老缺货", 1)]
 
 

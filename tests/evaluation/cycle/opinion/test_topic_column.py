@@ -35,18 +35,20 @@ def lines(about):
     return [(row.title, row.count, row.problem) for row in opinion_summary(about).topics]
 
 
-def test_a_topic_is_proposed_for_several_on_one_matter_and_stored_with_their_ticks(about, opens):
+def test_a_topic_is_proposed_for_each_row_and_several_with_one_topic_are_one_line(about, opens):
     opinions = arrive(about, "路灯不亮", "常停水", "晚上出门要打手电")
     tab = opens()
-    assert (topics(tab, opinions), OpinionTopic.objects.count()) == ([LAMPS, "", LAMPS], 0)
+    assert (topics(tab, opinions), OpinionTopic.objects.count()) == ([LAMPS, WATER, LAMPS], 0)
     tick(tab, *opinions).press()
     assert lines(about) == [(LAMPS, 2, True), ("常停水", 1, True)]
 
 
-def test_opinions_about_two_deputies_are_not_one_topic(about, people, opens):
+def test_opinions_about_two_deputies_share_a_topic_and_keep_their_words(about, people, opens):
     other = make_assessment(about.plan, people.other_mandate)
     opinions = [*arrive(about, "路灯不亮"), *arrive(other, "路灯坏了")]
-    assert topics(sheet(opens().client, about.plan), opinions) == ["", ""]
+    tick(sheet(opens().client, about.plan), *opinions).press()
+    assert list(Opinion.objects.values_list("label", "topic")) == [(LAMPS, None)] * 2
+    assert lines(about) == [("路灯不亮", 1, True)]
 
 
 def test_a_later_opinion_is_proposed_under_the_title_that_the_office_gave(about, opens):
@@ -64,7 +66,7 @@ def test_a_later_opinion_is_proposed_under_the_title_that_the_office_gave(about,
 @pytest.mark.parametrize(
     ("nature", "expected"),
     [
-        ("问题", [(LAMPS, 2, True)]),
+        ("履职", [(LAMPS, 2, True)]),
         ("一般", [(ABOUT_LAMPS, 2, False)]),
         ("表扬", [("路灯不亮", 1, False), ("夜里摸黑", 1, False)]),
     ],
@@ -72,7 +74,7 @@ def test_a_later_opinion_is_proposed_under_the_title_that_the_office_gave(about,
 def test_a_proposed_title_follows_the_kind_and_never_contradicts_it(about, opens, nature, expected):
     opinions = arrive(about, "路灯不亮", "夜里摸黑", is_problem=False)
     tab = tick(opens(), *opinions)
-    assert topics(tab, opinions) == [ABOUT_LAMPS] * 2
+    assert topics(tab, opinions) == [LAMPS] * 2
     for opinion in opinions:
         tab.enter(cell(opinion, "nature"), nature)
     tab.press()
@@ -85,7 +87,7 @@ def test_one_title_over_two_kinds_makes_no_praise_a_problem(about, opens):
     for opinion in opinions:
         tab.enter(cell(opinion, "topic"), "讲座")
     tab.press()
-    assert lines(about) == [("讲座", 1, True), ("讲座", 1, False)]
+    assert lines(about) == [("课太少", 1, True), ("课讲得好", 1, False)]
 
 
 def test_a_proposal_that_was_struck_out_does_not_come_back(about, opens):
@@ -99,10 +101,10 @@ def test_rows_that_were_passed_on_get_a_topic_only_when_the_clerk_asks(about, op
     opinions = arrive(about, "路灯不亮", "夜里摸黑", state="kept", shows_wording=True)
     tab = opens()
     assert topics(tab, opinions) == ["", ""]
-    assert "topics=all" in tab.root.xpath("//a[text()='归并同类意见']/@href")[0]
+    assert "topics=all" in tab.root.xpath("//a[text()='预填主题']/@href")[0]
     opens(topics="all").press()
     assert summary(about) == [(LAMPS, 2)]
-    assert "归并同类意见" not in opens().text
+    assert "预填主题" not in opens().text
 
 
 def test_rows_of_one_topic_share_its_wording_and_their_own_words_stay_with_the_office(about, opens):
@@ -132,14 +134,29 @@ def test_the_letter_gives_the_ticked_wordings_under_their_topic(about, opens):
     assert feedback_letter(make_result(about, ("满意", 28))).problems == (f"{LAMPS}（路灯坏了半年；夜里摸黑）",)
 
 
-def test_an_item_does_not_move_to_another_topic_with_one_opinion(about, opens):
+def test_a_group_keeps_its_wording_and_its_item_whatever_its_topic(about, opens):
     opinions = lamp, dark, _dry, _low = arrive(about, "路灯不亮", "夜里摸黑", "常停水", "水压太小")
     tick(opens(), *opinions).press()
     Item.objects.create(assessment=about, problem=LAMPS, source="opinion", opinion=lamp)
-    assert opens().enter(cell(lamp, "topic"), WATER).press().status == 409
+    opens().enter(cell(lamp, "topic"), WATER).press()
+    opens().enter(cell(dark, "topic"), WATER).press()
     assert summary(about) == [(LAMPS, 2), (WATER, 2)]
-    opens().enter(cell(lamp, "topic"), WATER).enter(cell(dark, "topic"), WATER).press()
-    assert summary(about) == [(WATER, 4)]
+    assert set(Opinion.objects.values_list("label", flat=True)) == {WATER}
+    assert Item.objects.get().problem == LAMPS
+
+
+def test_a_group_keeps_its_title_when_all_its_opinions_get_another_topic(about, opens):
+    opinions = arrive(about, "路灯不亮", "夜里摸黑")
+    tick(opens(), *opinions).press()
+    opens().enter(cell(opinions[0], "topic"), "照明").enter(cell(opinions[1], "topic"), "照明").press()
+    assert (summary(about), topics(opens(), opinions)) == ([(LAMPS, 2)], ["照明"] * 2)
+
+
+def test_an_opinion_that_was_filed_wrongly_leaves_its_group(about, opens):
+    opinions = arrive(about, "路灯不亮", "夜里摸黑", "路灯下的水管爆了", "常停水")
+    tick(opens(), *opinions).enter(cell(opinions[2], "topic"), LAMPS).press()
+    opens().enter(cell(opinions[2], "topic"), WATER).press()
+    assert summary(about) == [(LAMPS, 2), (WATER, 2)]
 
 
 def test_an_office_extends_corrects_and_removes_its_words(about, opens):
@@ -147,7 +164,7 @@ def test_an_office_extends_corrects_and_removes_its_words(about, opens):
     browser, address = opens().client, reverse("opinion_topics")
     assert browser.post(address, {"title": "渔港问提", "words": "，"}).status_code == 422
     browser.post(address, {"title": "渔港问提", "words": "渔港"})
-    assert topics(opens(), opinions) == ["", ""]
+    assert topics(opens(), opinions) == ["渔港问提", ""]
     browser.post(address, {"title": "渔港问提", "words": "码头、渔船"})
     assert 'value="渔港 码头 渔船"' in browser.get(address, {"title": "渔港问提"}).text
     browser.post(f"{address}?title=渔港问提", {"title": "渔港问题", "words": "渔港 码头"})

@@ -10,7 +10,7 @@ from tests.evaluation.cycle.opinion.pairs import TUNED_ON, labelled, precision_a
 
 
 def title_of(text: str, *additions: tuple[str, str]) -> str | None:
-    topic = topic_list(additions).topic_of(text)
+    topic = topic_list(tuple((*addition, None) for addition in additions)).topic_of(text)
     return topic.title if topic else None
 
 

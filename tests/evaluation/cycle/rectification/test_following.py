@@ -135,7 +135,7 @@ def test_a_ballot_comment_is_worded_and_withheld_again(assessment, five, people)
     assert "他从不接电话" in outside(assessment, people)
     assert "我是" not in outside(assessment, people)
     tab = tab.reopened()
-    tab.enter(f"{row}-text", "打13700002009总没人接").enter(f"{row}-nature", "问题")
+    tab.enter(f"{row}-text", "打13700002009总没人接").enter(f"{row}-nature", "履职问题")
     assert tab.press().status == 302
     written.refresh_from_db()
     assert (written.text, written.original) == ("打×××总没人接", SIGNED)

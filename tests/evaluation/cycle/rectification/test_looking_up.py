@@ -44,7 +44,7 @@ def test_each_part_of_a_split_opinion_has_its_outcome_and_its_answer(people, sig
     code = posted(town, "茶叶难卖，路不平，灯不亮", "problem").private_code
     town.sheet().enter(cell(town.raised()[0], "text"), "一是茶叶难卖；|二是路不平|三是灯不亮").press()
     for raised in town.raised():
-        tick(town.sheet(), raised.origin).enter(cell(raised, "nature"), "问题").press()
+        tick(town.sheet(), raised.origin).enter(cell(raised, "nature"), "履职问题").press()
     town.meets()
     tea, *others = Opinion.objects.order_by("pk")
     reason = {"problem": tea.text, "reason": "属市场行情", "shares_reason": True}
@@ -66,7 +66,7 @@ def test_a_voter_reads_their_own_words_and_the_offices_wording_whole(people, sig
     code = posted(town, "路口缺红绿灯，栾桂芳家没水", "problem").private_code
     town.sheet().enter(cell(town.raised()[0], "text"), "路口缺红绿灯|栾桂芳家没水").press()
     for raised in town.raised():
-        tick(town.sheet(), raised.origin).enter(cell(raised, "nature"), "问题").press()
+        tick(town.sheet(), raised.origin).enter(cell(raised, "nature"), "履职问题").press()
     town.meets()
     lights, water = Opinion.objects.order_by("pk")
     add_item(assessment=town.tang, problem=lights.text, raised=lights, by=town.by)

@@ -71,7 +71,7 @@ def test_a_remark_that_names_somebody_waits_for_the_office(
     tab = Tab(office, reverse("opinion_sheet", args=[here.plan.code]), "page_token")
     assert f"<mark>{somebody}</mark>" in tab.response.text
     walk, naming = (row_of(VoterRemark.objects.get(text__contains=words)) for words in ("多到村里走走", "路灯问题"))
-    tab.enter(f"{walk}-nature", "问题").enter(f"{walk}-passes", "on")
+    tab.enter(f"{walk}-nature", "履职问题").enter(f"{walk}-passes", "on")
     tab.enter(f"{naming}-outcome", "不转告").enter(f"{naming}-reason", "涉及他人")
     assert tab.press().status == 302
     assert problems_raised([result.assessment]) == {result.assessment_id: ["多到村里走走"]}

@@ -61,7 +61,7 @@ class County:
         first, second, _third, fourth, *_others = self.meeting.deputies.all()
         add_remark(agenda_item=first, kind="comment", text="履职认真，办了实事", by=self.by)
         add_remark(agenda_item=second, kind="question", text="还有几所学校没有改造？", answer="三所。", by=self.by)
-        add_remark(agenda_item=fourth, kind="comment", text=PROBLEM, is_problem=True, by=self.by)
+        add_remark(agenda_item=fourth, kind="comment", text=PROBLEM, nature="problem", by=self.by)
         return self
 
     def key(self, kind):

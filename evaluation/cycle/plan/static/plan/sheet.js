@@ -134,6 +134,14 @@
     return null;
   }
 
+  // the space bar ticks a row that was read, and goes on to the next that has no tick
+  table.addEventListener("click", ({ target, detail }) => {
+    if (detail || !target.checked || !target.matches("[data-moves-on]")) return;
+    const boxes = [...table.querySelectorAll("[data-moves-on]")];
+    const next = boxes.slice(boxes.indexOf(target) + 1).find((box) => !box.checked);
+    if (next) next.focus();
+  });
+
   // as in Excel, Enter after a run of Tabs goes to where the run began, one row down
   let runFrom = null;
   table.addEventListener("mousedown", () => { runFrom = null; });

@@ -258,9 +258,9 @@ def test_minutes_are_kept_during_and_after_the_meeting(hall: Make) -> None:
         raised_by="卢采风",
         by=here.people.teller,
     )
-    change_remark(remark=asked, text=asked.text, answer="本月底前", is_problem=True, by=here.by)
+    change_remark(remark=asked, text=asked.text, answer="本月底前", nature="problem", by=here.by)
     assert [r.answer for r in Remark.objects.filter(agenda_item__assessment=here.assessments[0])] == ["本月底前"]
-    assert list(Remark.objects.filter(agenda_item__assessment=here.assessments[0]).filter(is_problem=True)) == [asked]
+    assert list(Remark.objects.filter(agenda_item__assessment=here.assessments[0]).filter(nature="problem")) == [asked]
     assert not Remark.objects.filter(agenda_item__assessment=here.assessments[1]).exists()
 
 

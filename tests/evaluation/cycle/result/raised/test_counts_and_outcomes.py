@@ -37,8 +37,13 @@ def here(town):
     """One opinion, two remarks and a comment are passed on; a remark is referred, and another set aside."""
     here = town(sign_off=False, ballot_remarks=True)
     here.opinion = opinion(here, "路灯不亮", about=here.tang)
-    said = [("路不平", "问题", "会上"), ("热心", "表扬", "会上"), ("欠薪", "问题", "会上"), ("不像话", "问题", "提问")]
-    here.meets().sheet(*((TANG, *row) for row in (*said, ("常停水", "问题", "票面")))).press()
+    said = [
+        ("路不平", "履职问题", "会上"),
+        ("热心", "表扬", "会上"),
+        ("欠薪", "履职问题", "会上"),
+        ("不像话", "履职问题", "提问"),
+    ]
+    here.meets().sheet(*((TANG, *row) for row in (*said, ("常停水", "履职问题", "票面")))).press()
     here.origins = {raised.wording: raised.origin for raised in here.raised()}
     for words, state in (("欠薪", RaisedState.REFERRED), ("不像话", RaisedState.SET_ASIDE)):
         settlement = Settlement(state, reason="另处")
@@ -67,7 +72,7 @@ def test_the_office_reads_who_was_told_what_was_done_and_whether_it_is_mended(he
     finish_item(item=measured(here, "路灯不亮", "换灯泡"), text="", by=here.by)
     measured(here, "路不平", "填坑")
     here.telling().enter("day", str(days_ago(5))).press()
-    here.sheet((TANG, "桥太窄", "问题", "会上")).press()
+    here.sheet((TANG, "桥太窄", "履职问题", "会上")).press()
     decide_problem(assessment=here.tang, raised=here.origins["常停水"], problem="常停水", reason="已修好", by=here.by)
     later = make_assessment(make_plan(people.town, year=here.plan.year + 1, sign_off=False), people.deputy_mandate)
     (carried,) = carry_over_items(assessments=[later], by=here.by)

@@ -41,7 +41,7 @@ def filled(about, people, signed_in):
 
 
 def test_rows_are_released_as_stated_with_the_values_for_all_unless_changed(about, filled):
-    saved = filled((TANG, "帮助子女入学", "表扬"), (OTHER, "路灯不亮", "问题", "座谈会", "2026年11月9日")).press()
+    saved = filled((TANG, "帮助子女入学", "表扬"), (OTHER, "路灯不亮", "履职问题", "座谈会", "2026年11月9日")).press()
     assert saved.response["Location"] == reverse("year_of", args=[about.plan.code])
     assert list(Opinion.objects.values_list("state", "is_praise", "is_problem", "channel", "heard_on")) == [
         ("kept", True, False, "visit", date(2026, 11, 8)),
@@ -51,20 +51,20 @@ def test_rows_are_released_as_stated_with_the_values_for_all_unless_changed(abou
 
 
 def test_one_of_no_stated_kind_waits_and_is_asked_about_next(about, filled):
-    saved = filled((TANG, "多办讲座"), (TANG, "路灯不亮", "问题")).press()
+    saved = filled((TANG, "多办讲座"), (TANG, "路灯不亮", "履职问题")).press()
     assert saved.response["Location"] == reverse("opinion_sheet", args=[about.plan.code])
     assert [opinion.text for opinion in waiting()] == ["多办讲座"]
 
 
 def test_typed_rows_are_passed_on_unless_they_have_a_mark(about, filled):
-    filled((TANG, "栾桂芳说戏少", "问题"), (TANG, "他收了红包", "问题"), (TANG, "唐书记热心", "表扬")).press()
+    filled((TANG, "栾桂芳说戏少", "履职问题"), (TANG, "他收了红包", "履职问题"), (TANG, "唐书记热心", "表扬")).press()
     assert summary(about) == [("唐书记热心", 1)]
     assert [opinion.text for opinion in waiting()] == ["栾桂芳说戏少", "他收了红包"]
 
 
 def test_a_row_that_is_stored_already_is_asked_about_once(filled):
-    filled((TANG, "路灯不亮", "问题")).press()
-    asked = filled((TANG, "路灯不亮", "问题")).press()
+    filled((TANG, "路灯不亮", "履职问题")).press()
+    asked = filled((TANG, "路灯不亮", "履职问题")).press()
     assert ("已有相同的意见" in asked.text, Opinion.objects.count()) == (True, 1)
     asked.press()
     assert Opinion.objects.count() == 2
@@ -72,11 +72,11 @@ def test_a_row_that_is_stored_already_is_asked_about_once(filled):
 
 def test_all_faults_are_marked_at_once_and_nothing_is_saved_or_lost(about, filled, people):
     sheet = filled(
-        (OTHER, "路灯不亮", "问题"),
-        ("无此人", "常停水", "问题"),
-        (OTHER, "", "问题", "电话"),
+        (OTHER, "路灯不亮", "履职问题"),
+        ("无此人", "常停水", "履职问题"),
+        (OTHER, "", "履职问题", "电话"),
         (TANG, "多办讲座", "表扬"),
-        (OTHER, "路不平", "问题", "", "2999-01-01"),
+        (OTHER, "路不平", "履职问题", "", "2999-01-01"),
     )
     close_collection(assessment=about, by=people.insider)
     refused = sheet.press()
@@ -85,9 +85,9 @@ def test_all_faults_are_marked_at_once_and_nothing_is_saved_or_lost(about, fille
 
 
 def test_the_channel_for_all_is_asked_for_once_and_only_if_a_row_has_none(filled):
-    refused = filled((TANG, "路灯不亮", "问题"), (TANG, "路不平", "问题")).enter("channel", "").press()
+    refused = filled((TANG, "路灯不亮", "履职问题"), (TANG, "路不平", "履职问题")).enter("channel", "").press()
     assert refused.root.xpath("//*[@aria-invalid]/@name") == ["channel"]
-    assert filled((TANG, "路灯不亮", "问题", "走访")).enter("channel", "").press().status == 302
+    assert filled((TANG, "路灯不亮", "履职问题", "走访")).enter("channel", "").press().status == 302
 
 
 def test_nobody_enters_opinions_about_themselves(filled, people):
@@ -96,7 +96,7 @@ def test_nobody_enters_opinions_about_themselves(filled, people):
     assert (refused.root.xpath("//tbody[@data-faulty]/@id"), Opinion.objects.count()) == (["new0"], 0)
 
 
-@pytest.mark.parametrize("rows", [[], [(TANG, "路灯不亮", "问题")]])
+@pytest.mark.parametrize("rows", [[], [(TANG, "路灯不亮", "履职问题")]])
 def test_the_same_save_can_close_the_collection(about, filled, rows):
     sheet = filled(*rows)
     assert sheet.enter("closes", "on").press().status == 302
@@ -112,19 +112,19 @@ def test_the_blank_forms_of_all_are_one_file_beside_the_sheet(filled):
 
 @pytest.mark.parametrize(("typed", "days"), [("", [12, 14]), ("2026-11-20", [20, 20])])
 def test_a_collection_entered_late_ends_with_its_last_opinion_or_on_the_day_given(about, filled, typed, days):
-    sheet = filled((TANG, "路灯不亮", "问题", "", "2026-11-12"), (OTHER, "路不平", "问题", "", "2026-11-14"))
+    sheet = filled((TANG, "路灯不亮", "履职问题", "", "2026-11-12"), (OTHER, "路不平", "履职问题", "", "2026-11-14"))
     sheet.enter("day", str(timezone.localdate())).enter("closes", "on")
     (sheet.enter("closed_on", typed) if typed else sheet).press()
     assert [opinion_summary(one).made_on for one in about.plan.assessments.all()] == [date(2026, 11, n) for n in days]
 
 
 def test_a_collection_does_not_end_before_its_last_opinion(about, filled):
-    refused = filled((TANG, "路灯不亮", "问题")).enter("closes", "on").enter("closed_on", "2026-11-01").press()
+    refused = filled((TANG, "路灯不亮", "履职问题")).enter("closes", "on").enter("closed_on", "2026-11-01").press()
     assert ("最后一条意见" in refused.refusal, Opinion.objects.count(), closing_of(about)) == (True, 0, None)
 
 
 def test_closing_all_from_the_list_takes_the_day_of_the_last_opinion_too(about, filled):
-    sheet = filled((TANG, "路灯不亮", "问题"))
+    sheet = filled((TANG, "路灯不亮", "履职问题"))
     sheet.press()
     sheet.client.post(reverse("close_collections"))
     assert {opinion_summary(one).made_on for one in about.plan.assessments.all()} == {date(2026, 11, 8)}

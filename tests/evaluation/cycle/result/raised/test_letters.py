@@ -60,7 +60,7 @@ def test_the_letter_gives_all_that_was_passed_on_under_its_nature(town):
     here = town().meets()
     rows = [
         ("热心", "表扬", "会上"),
-        ("路不平", "问题", "票面"),
+        ("路不平", "履职问题", "票面"),
         ("多关注校车", "一般", "会上"),
         ("低保怎么办", "一般", "提问"),
     ]
@@ -104,10 +104,10 @@ def test_an_older_plan_goes_on_as_it_began_and_its_copy_asks(town):
 def test_what_is_passed_on_later_goes_into_a_further_letter(town):
     here, key = town().meets(), "feedback_letter-{}"
     key = key.format(here.tang.code)
-    here.sheet((TANG, "路不平", "问题", "会上")).press()
+    here.sheet((TANG, "路不平", "履职问题", "会上")).press()
     here.telling().enter("day", str(days_ago(5))).press()
     handed_over = lines_of_facts(find(here.plan, key))
-    here.sheet((TANG, "常停水", "问题", "票面")).press()
+    here.sheet((TANG, "常停水", "履职问题", "票面")).press()
     reword_raised(assessment=here.tang, origin=here.raised()[0].origin, text="村道失修", by=here.by)
     assert lines_of_facts(find(here.plan, key)) == handed_over
     further = here.letter(number=2)
@@ -127,7 +127,7 @@ def test_what_is_passed_on_later_goes_into_a_further_letter(town):
 def test_a_plan_is_asked_for_only_where_one_is_owed_on_the_day_of_the_letter(town, letter_ago, is_owed):
     here = town(measures_days=30, sign_off=False)
     here.plan.schedule.filter(stage="rectification").update(due_on=days_ago(-90))
-    here.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    here.meets().sheet((TANG, "路不平", "履职问题", "会上")).press()
     assert "制定整改方案，于收到本意见书之日起30日内送" in here.letter()
     assert "整改" not in here.letter(here.other)
     clerk = recording(here.by, on=days_ago(10))
@@ -140,7 +140,7 @@ def test_a_plan_is_asked_for_only_where_one_is_owed_on_the_day_of_the_letter(tow
 def test_the_days_for_a_plan_run_from_the_letter_and_outdate_no_undated_print(town):
     here = town(measures_days=30, sign_off=False)
     here.plan.schedule.filter(stage="rectification").update(due_on=days_ago(-90))
-    here.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    here.meets().sheet((TANG, "路不平", "履职问题", "会上")).press()
     undated = compared_lines(here.facts())
     hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(5), by=here.by)
     assert here.facts().measures_due == measures_due(here.plan, days_ago(5)) >= days_ago(-25)
@@ -178,7 +178,7 @@ def test_the_archive_gives_nobody_another_persons_last_day_to_object(town):
 
 def test_a_reprint_is_the_letter_that_was_handed_over(town):
     here = town(stages=["opinions", "feedback"]).meets()
-    here.sheet((TANG, "路不平", "问题", "会上"), (TANG, "热心", "表扬", "票面")).press()
+    here.sheet((TANG, "路不平", "履职问题", "会上"), (TANG, "热心", "表扬", "票面")).press()
     here.telling().enter("day", str(days_ago(5))).press()
     address = reverse("paper", args=[here.plan.code, f"feedback_letter-{here.tang.code}"])
     handed_over = lines_of(here.signed_in(here.by).get(address).getvalue())
@@ -196,7 +196,7 @@ def test_a_letter_that_was_handed_over_keeps_its_day_for_plans_and_its_words(tow
     here = town(measures_days=0)
     last_day = here.plan.schedule.filter(stage="rectification")
     last_day.update(due_on=days_ago(-90))
-    here.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    here.meets().sheet((TANG, "路不平", "履职问题", "会上")).press()
     result = hand_over_letter(result=Result.objects.get(assessment=here.tang), by=here.by)
     last_day.update(due_on=days_ago(-120))
     assert here.facts().measures_due == days_ago(-90)
@@ -208,7 +208,7 @@ def test_a_letter_that_was_handed_over_keeps_its_day_for_plans_and_its_words(tow
 
 def test_the_archive_holds_the_one_letter_that_was_handed_over(town):
     here = town(stages=["opinions", "feedback"]).meets()
-    here.sheet((TANG, "路不平", "问题", "会上")).press()
+    here.sheet((TANG, "路不平", "履职问题", "会上")).press()
     clerk, letters = here.signed_in(here.by), reverse("papers_of_kind", args=[here.plan.code, "feedback_letter"])
     handed_over = lines_of(clerk.get(letters, {"about": here.tang.code, "day": days_ago(5)}).getvalue())
     here.telling().enter("day", str(days_ago(5))).press()
@@ -234,10 +234,10 @@ def test_a_letter_of_an_earlier_release_stays_outdated_only_by_its_figures_or_it
     here = town()
     del here.plan.parameters["hands_over_letters"]
     here.plan.save()
-    here.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    here.meets().sheet((TANG, "路不平", "履职问题", "会上")).press()
     result = write_letter(result=Result.objects.get(assessment=here.tang), text="履职认真。", by=here.by)
     signed_in(here.by).get(reverse("paper", args=[here.plan.code, f"feedback_letter-{here.tang.code}"]))
-    here.sheet((TANG, "常停水", "问题", "会上")).press()
+    here.sheet((TANG, "常停水", "履职问题", "会上")).press()
     if since == "another evaluation":
         write_letter(result=result, text="走访偏少。", by=here.by)
     copies = here.plan.copies_kept.filter(kind="feedback_letter")
@@ -253,7 +253,7 @@ def test_the_feedback_page_says_of_the_letter_only_what_the_letter_says(town, si
     here = town(sign_off=sign_off, measures_days=0)
     here.plan.schedule.filter(stage="rectification").update(starts_on=days_ago(MET), due_on=days_ago(-30))
     here.meets()
-    here.sheet((TANG, "路不平", "问题", "会上")).press()
+    here.sheet((TANG, "路不平", "履职问题", "会上")).press()
     page = signed_in(here.by).get(reverse("telling_sheet", args=[here.plan.code])).text
     day = day_words(measures_due(here.plan, None))
     assert f"于{day}前{'完成整改' if sign_off else '送'}" in here.letter()
@@ -263,7 +263,7 @@ def test_the_feedback_page_says_of_the_letter_only_what_the_letter_says(town, si
 def test_the_index_notes_a_letter_that_was_printed_and_never_delivered(town, signed_in):
     here = town().meets()
     hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(5), by=here.by)
-    here.sheet((TANG, "路不平", "问题", "会上")).press()
+    here.sheet((TANG, "路不平", "履职问题", "会上")).press()
     for key in (here.tang.code, f"{here.tang.code}-2", here.other.code):
         signed_in(here.by).get(reverse("paper", args=[here.plan.code, f"feedback_letter-{key}"]))
 
@@ -302,7 +302,7 @@ def test_an_answer_that_says_nothing_is_no_line_of_the_letter(town):
 
 def test_the_same_words_are_one_line_of_the_letter_and_of_the_summary(town):
     here = town()
-    here.sheet(*((TANG, words, "问题") for words in ("桥危险。", "路不平", "桥危险")), source="visit").press()
+    here.sheet(*((TANG, words, "履职问题") for words in ("桥危险。", "路不平", "桥危险")), source="visit").press()
     assert here.meets().facts().problems == ("桥危险。", "路不平")
     lines = [(row.title, row.count) for row in opinion_summary(here.tang).topics]
     assert lines == summary(here.tang) == [("桥危险。", 2), ("路不平", 1)]
@@ -314,7 +314,7 @@ def test_the_report_upward_counts_the_letters_that_followed_the_announcement(tow
     assert "已向1名代表反馈意见。" in "".join(lines_of(render(presidium_report(here.plan))))
 
 
-@pytest.mark.parametrize(("source", "kind"), [("visit", "一般"), ("visit", "问题"), ("comment", "一般")])
+@pytest.mark.parametrize(("source", "kind"), [("visit", "一般"), ("visit", "履职问题"), ("comment", "一般")])
 def test_an_opinion_that_says_only_none_is_set_aside_and_reaches_no_letter(town, source, kind):
     here = town() if source == "visit" else town().meets()
     here.sheet((TANG, "无。", kind), source=source).press()
@@ -323,9 +323,8 @@ def test_an_opinion_that_says_only_none_is_set_aside_and_reaches_no_letter(town,
     assert (raised.state, raised.reason, letter.general, letter.problems) == ("set_aside", "未提出具体意见", (), ())
 
 
-def test_a_remark_needs_no_kind_where_nothing_is_collected_fed_back_or_rectified(town):
+def test_a_remark_has_a_kind_where_nothing_is_collected_fed_back_or_rectified(town):
     here = town(stages=[], announce="on_the_spot", objections=False).meets()
     tab = Tab(sign_in(here.by), reverse("opinion_sheet", args=[here.plan.code]), "new0-text")
-    assert not tab.controls("new0-nature")
-    answer = tab.enter("new0-about", TANG).enter("new0-text", "下一步有什么打算？").press()
-    assert (answer.status, [raised.is_passed_on for raised in here.raised()]) == (302, [True]), answer.refusal
+    tab.enter("new0-about", TANG).enter("new0-text", "联系群众不够").enter("new0-nature", "履职问题").press()
+    assert [(raised.is_passed_on, raised.is_problem) for raised in here.raised()] == [(True, True)]

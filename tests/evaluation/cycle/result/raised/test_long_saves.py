@@ -29,7 +29,7 @@ def test_new_rows_cost_few_queries_and_each_has_its_line_in_the_log(people, sign
         Opinion.objects.all().delete()
         typed = {"day": timezone.localdate(), "channel": "visit"}
         for number in range(count):
-            row = {"about": town.tang.subject.name, "text": f"路灯坏了{number}盏", "nature": "问题"}
+            row = {"about": town.tang.subject.name, "text": f"路灯坏了{number}盏", "nature": "履职问题"}
             typed |= {f"new{number}-{name}": cell for name, cell in row.items()}
         return queries_of(lambda: clerk.post(reverse("opinion_sheet", args=[town.plan.code]), typed).status_code)
 
@@ -64,7 +64,7 @@ def test_ticked_rows_cost_few_queries(people, signed_in):
 @pytest.mark.django_db(transaction=True)
 def test_a_save_that_has_waited_too_long_comes_back_as_it_was_typed(people, signed_in):
     town = Town(people, signed_in)
-    tab = town.sheet((town.tang.subject.name, "路灯坏了", "问题", "走访"))
+    tab = town.sheet((town.tang.subject.name, "路灯坏了", "履职问题", "走访"))
     waits = connection.cursor().execute("PRAGMA busy_timeout").fetchone()[0]
     connection.cursor().execute("PRAGMA busy_timeout = 50")
     try:

@@ -50,7 +50,7 @@ def read(tab, *entries):
 def test_one_save_takes_all_three_ways_and_the_minutes_have_the_remark(town):
     here = town().meets()
     tab = here.sheet(
-        (TANG, "路灯不亮", "问题", "走访"),
+        (TANG, "路灯不亮", "履职问题", "走访"),
         (TANG, "多关注校车", "一般", "会上"),
         (TANG, "热心", "表扬", "票面"),
         source="comment",
@@ -75,7 +75,7 @@ def test_each_is_split_moved_held_back_and_brought_back(town, source):
     split = here.sheet().enter(cell(whole, "text"), "很热心|路坏了不修").press()
     assert (split.response["Location"] == split.address) == (source != "comment")
     part = next(raised for raised in here.raised() if raised.origin.text == "路坏了不修")
-    read(here.sheet(), part).enter(cell(part, "about"), OTHER).enter(cell(part, "nature"), "问题").press()
+    read(here.sheet(), part).enter(cell(part, "about"), OTHER).enter(cell(part, "nature"), "履职问题").press()
     assert here.states() == [(source, "praise", "passed_on", "很热心")]
     assert here.states(here.other) == [(source, "problem", "passed_on", "路坏了不修")]
 
@@ -93,7 +93,7 @@ def test_each_is_split_moved_held_back_and_brought_back(town, source):
 @pytest.mark.parametrize("source", ["visit", "ballot"])
 def test_a_typed_row_with_a_mark_waits_for_its_tick(town, source):
     here = town().meets()
-    saved = here.sheet((TANG, "路灯不亮，电话13900000000", "问题", WAYS[source])).press()
+    saved = here.sheet((TANG, "路灯不亮，电话13900000000", "履职问题", WAYS[source])).press()
     (held,) = here.raised()
     assert (saved.response["Location"], held.state) == (saved.address, "waiting")
     read(here.sheet(), held).press()
@@ -104,13 +104,16 @@ def test_a_typed_row_with_a_mark_waits_for_its_tick(town, source):
 
 def test_what_was_said_in_the_hall_needs_no_approval_and_a_question_no_kind(town):
     here = town().meets()
-    tab = here.sheet((TANG, "栾桂芳家没水，电话13900000000", "问题"), (TANG, "何时修路", "", "提问"), source="comment")
+    tab = here.sheet(
+        (TANG, "栾桂芳家没水，电话13900000000", "履职问题"), (TANG, "何时修路", "", "提问"), source="comment"
+    )
     assert tab.press().status == 302
     assert here.states() == [
         ("comment", "problem", "passed_on", "栾桂芳家没水，电话×××"),
         ("question", "other", "passed_on", "何时修路"),
     ]
-    assert "请选择性质" in here.sheet((TANG, "灌渠没人管"), source="comment").press().text
+    here.sheet((TANG, "灌渠没人管"), source="comment").press()
+    assert here.states()[-1] == ("comment", "undecided", "waiting", "")
 
 
 def test_what_waits_is_passed_on_only_when_the_office_says_that_it_has_read_it(town):
@@ -128,7 +131,7 @@ def test_the_code_of_a_split_opinion_follows_its_problem(town):
     here = town()
     code = posted(here, "很热心，但是路坏了不修", "praise").private_code
     here.sheet().enter(cell(here.raised()[0], "text"), "很热心｜路坏了不修").press()
-    read(here.sheet(), here.raised()[1]).enter(cell(here.raised()[1], "nature"), "问题").press()
+    read(here.sheet(), here.raised()[1]).enter(cell(here.raised()[1], "nature"), "履职问题").press()
     assert (look_up(code).text, look_up(code).own_words) == ("路坏了不修", "很热心，但是路坏了不修")
 
 
@@ -156,7 +159,7 @@ def test_no_comment_is_taken_where_too_few_voted(town):
 
 def test_a_new_wording_of_a_remark_leaves_the_minutes_as_they_are(town):
     here = town().meets()
-    here.sheet((TANG, "我家门口太黑", "问题"), source="comment").press()
+    here.sheet((TANG, "我家门口太黑", "履职问题"), source="comment").press()
     reword_raised(assessment=here.tang, origin=here.raised()[0].origin, text="村道照明不足", by=here.by)
     assert ("村道照明不足" in here.letter(), "门口" in here.letter()) == (True, False)
     assert meeting_record(Meeting.objects.get()).spoken[0].text == "我家门口太黑"
@@ -179,7 +182,7 @@ def test_a_reviewer_reads_raw_words_only_where_the_plan_names_him(town, people, 
     if not is_named_reader:
         with pytest.raises(Refusal):
             settle(assessment=here.tang, origin=comment, settlement=Settlement(RaisedState.PASSED_ON), by=leader)
-    own = here.sheet((TANG, "常停水", "问题"), by=leader, source="visit").enter("day", str(timezone.localdate()))
+    own = here.sheet((TANG, "常停水", "履职问题"), by=leader, source="visit").enter("day", str(timezone.localdate()))
     own.press()
     assert ("visit", "problem", "passed_on", "常停水") in here.states()
 
@@ -199,7 +202,9 @@ def test_a_new_row_is_split_as_the_empty_sheet_says(town, source):
     assert tab.press().response["Location"] == tab.address
     assert here.states() == [(source, "undecided", "waiting", "")] * 2
     first, second = here.raised()
-    read(here.sheet(), first, second).enter(cell(first, "nature"), "表扬").enter(cell(second, "nature"), "问题").press()
+    read(here.sheet(), first, second).enter(cell(first, "nature"), "表扬").enter(
+        cell(second, "nature"), "履职问题"
+    ).press()
     assert here.states() == [(source, "praise", "passed_on", "很热心"), (source, "problem", "passed_on", "路坏了不修")]
 
 
@@ -221,7 +226,7 @@ def test_a_blank_kind_waits_until_the_office_names_it(town, source):
     assert any("还有1条意见待审核" in str(line) for line in get_messages(saved.response.wsgi_request))
     (blank,) = [raised for raised in here.raised() if raised.state == "waiting"]
     assert (blank.nature, account_of(here.tang).undecided) == (Nature.UNDECIDED, [])
-    read(here.sheet(), blank).enter(cell(blank, "nature"), "问题").press()
+    read(here.sheet(), blank).enter(cell(blank, "nature"), "履职问题").press()
     assert [candidate.problem for candidate in account_of(here.tang).undecided] == ["灌渠没人管"]
 
 
@@ -230,14 +235,14 @@ def test_each_link_of_the_telling_sheet_presets_the_source_that_it_names(town, l
     here = town().meets()
     (address,) = here.telling().root.xpath("//a[text()=$link]/@href", link=link)
     tab = Tab(here.signed_in(here.by), address, "page_token")
-    tab.enter("new0-about", TANG).enter("new0-text", "路不平").enter("new0-nature", "问题").press()
+    tab.enter("new0-about", TANG).enter("new0-text", "路不平").enter("new0-nature", "履职问题").press()
     assert [raised.source for raised in here.raised()] == [source]
 
 
 def test_the_minutes_print_a_remark_as_it_was_said_but_for_its_numbers(town):
     said = "建设路18号要增加夜间门诊 方阿姨13900000000"
     here = town().meets()
-    here.sheet((TANG, said, "问题"), source="comment").press()
+    here.sheet((TANG, said, "履职问题"), source="comment").press()
     minutes = meeting_record(Meeting.objects.get()).what_was_said
     assert "建设路18号要增加夜间门诊 方阿姨×××" in minutes
 
@@ -246,7 +251,7 @@ def test_the_minutes_print_a_remark_as_it_was_said_but_for_its_numbers(town):
 def test_the_office_is_told_of_opinions_that_took_today_after_the_time_for_collecting(town, ended, day, is_told):
     here = town()
     here.plan.schedule.filter(stage="opinions").update(starts_on=days_ago(40), due_on=days_ago(ended))
-    tab = here.sheet((TANG, "路灯不亮", "问题"), source="visit").enter("new0-day", day and str(days_ago(0)))
+    tab = here.sheet((TANG, "路灯不亮", "履职问题"), source="visit").enter("new0-day", day and str(days_ago(0)))
     told = "".join(map(str, get_messages(tab.press().response.wsgi_request)))
     assert ("1条意见未填日期" in told, "?source=visit" in told) == (is_told, is_told)
 

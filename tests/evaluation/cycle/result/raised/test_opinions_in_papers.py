@@ -71,7 +71,7 @@ def test_the_period_of_the_summary_is_that_of_its_opinions(town):
 )
 def test_what_is_taken_back_after_its_letter_is_marked_and_no_report_names_it(town, state, mark):
     opinion(town, "倒卖药品", about=town.tang)
-    town.meets().sheet((TANG, "路不平", "问题", "会上"), (TANG, "虚报补贴", "问题", "票面")).press()
+    town.meets().sheet((TANG, "路不平", "履职问题", "会上"), (TANG, "虚报补贴", "履职问题", "票面")).press()
     hand_over_letter(result=Result.objects.get(assessment=town.tang), day=days_ago(5), by=town.by)
     for raised in town.raised():
         measured(town, raised)
@@ -97,7 +97,7 @@ def test_a_group_does_not_sign_the_letter_to_its_own_leader(people, signed_in):
 
 
 def test_the_report_says_that_a_deputy_with_open_measures_has_left(town, people):
-    town.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    town.meets().sheet((TANG, "路不平", "履职问题", "会上")).press()
     measured(town, town.raised()[0])
     assert [row.name for row in presidium_report(town.plan).still_open] == [TANG]
     Mandate.objects.filter(pk=people.deputy_mandate.pk).update(ended_on=days_ago(2), end_reason="辞职")
@@ -106,7 +106,7 @@ def test_the_report_says_that_a_deputy_with_open_measures_has_left(town, people)
 
 
 def test_a_comment_on_a_ballot_is_not_said_to_have_been_spoken(town):
-    town.meets().sheet((TANG, "常停水", "问题", "票面")).press()
+    town.meets().sheet((TANG, "常停水", "履职问题", "票面")).press()
     for paper in map(text_of, (news_brief(town.plan.meetings.get()), presidium_report(town.plan))):
         assert ("测评票上写有意见1条。" in paper, "到会人员提出" in paper) == (True, False)
 

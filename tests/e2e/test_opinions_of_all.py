@@ -14,6 +14,7 @@ from tests.e2e.counting import Effort
 from tests.e2e.keyboard import tabs_to
 from tests.e2e.pasting import paste
 from tests.evaluation.cycle.opinion.pairs import labelled
+from tests.evaluation.cycle.opinion.survey.test_survey import wenjuanxing
 from tests.factories import make_assessment, make_plan
 from tests.people import make_deputy
 
@@ -69,14 +70,13 @@ def test_forty_opinions_are_ticked_one_by_one_with_the_keyboard(deputies, people
         Opinion(assessment=about, channel="web", heard_on=date(2026, 11, 8), text=text, state="unread", is_problem=True)
         for about, text in zip(by_eights, texts, strict=False)
     )
-    phone(people.insider).opens("/").presses("审核整理群众意见").sees("未勾选的留待审核")
+    phone(people.insider).opens("/").presses("审核整理群众意见").sees("核对预填的性质和主题")
     clerk = desk(people.insider).opens("/").presses("审核整理群众意见")
     page = clerk.page
     page.locator("[name$='-text']").first.fill("一刮风就停电")
     tabs_to(clerk, page.locator("[name$='-passes']").first)
     for _row in range(39):
         page.keyboard.press("Space")
-        page.keyboard.press("ArrowDown")
     clerk.presses("保存并通过").sees("39条已审核通过")
 
     assert (released().count(), waiting().count()) == (39, 1)
@@ -91,3 +91,29 @@ def test_the_same_words_pasted_into_a_blank_row_are_another_opinion(deputies, pe
         paste(clerk.page.locator("[name=new0-about]"), [(NAMES[0], "工作认真", "表扬", *source)])
         clerk.presses("保存并通过")
     assert sorted(released().values_list("channel", flat=True)) == ["forum", "visit"]
+
+
+def test_25_opinions_from_a_survey_are_passed_on_in_35_keys_and_clicks(deputies, people, desk, phone, tmp_path):
+    plan, export = deputies[0].plan, tmp_path / "答卷.xlsx"
+    whom = cycle((*NAMES, "不针对某位代表", "┋".join(NAMES[:2])))
+    export.write_bytes(wenjuanxing(list(zip(whom, TEXTS[::2][:25], cycle(("东岭村", "西河村", "(空)"))))))
+    clerk = desk(people.insider, first_visit=True)
+    effort, page = Effort(clerk), clerk.page
+    clerk.opens(reverse("import_opinions"))
+    page.locator("[type=file]").set_input_files(export)
+    clerk.presses("导入")
+    effort.begins("from the preview")
+    clerk.presses("导入答卷")
+    expect(page.locator("[name$='-passes']").first).to_be_focused()
+    for _row in range(25):
+        page.keyboard.press("Space")
+    clerk.presses("保存并通过").sees("25条已审核通过")
+    effort.begins("afterwards")
+
+    spent = effort.stages["from the preview"]
+    assert spent["keys"] + spent["clicks"] - 25 <= 35, "a tick by the space bar was counted as a key and as a click"
+    assert not waiting().exists()
+    for visitor in (clerk, phone(people.insider)):
+        visitor.opens(reverse("opinion_sheet", args=[plan.code])).presses("反映集中的问题").sees("东岭村")
+        visitor.page.locator("main tbody a").first.click()
+        visitor.sees("修改主题或性质")

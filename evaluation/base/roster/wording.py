@@ -79,6 +79,7 @@ REASONS: dict[str, Promise] = {
         "People with no group in the spreadsheet: %(people)s. They will not be invited to group meetings."
     ),
     "name_missing": _("This row has no name."),
+    "number_for_name": _("“%(value)s” is a number, not a name."),
     "unreadable": _("“%(value)s” was not recognised."),
     "too_long": _("The text is longer than %(longest)s characters."),
     "filled_down": _(

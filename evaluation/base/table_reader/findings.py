@@ -3,8 +3,14 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from enum import Enum
+from typing import TYPE_CHECKING
 
 from evaluation.base.table_reader.rows import FURTHER_NAME, SHEET, Line
+
+if TYPE_CHECKING:
+    from evaluation.base.table_reader.excerpts import Excerpt
+
+UNDECIDED = "-"  # what a preview sends for a question that was left as it is
 
 
 class Severity(Enum):
@@ -41,7 +47,6 @@ class ColumnUse:
 
     word: str
     field: str | None
-    examples: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +67,7 @@ class Findings:
         self.sheets: list[SheetUse] = []
         self.awaited: set[str] = set()  # names, squeezed, that are no heading or note however they begin
         self.columns: list[ColumnUse] = []
+        self.excerpts: list[Excerpt] = []
         self.skipped: list[SkippedRow] = []
         self.sheet_names: dict[int, str] = {}  # the first row of each list → the name of its sheet
         self.continued: dict[int, int] = {}  # a row without a name → the row above it that has the name

@@ -1,6 +1,7 @@
 """Locates the header, maps its columns to fields and detects the kind of table."""
 
 import re
+from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, fields
 from itertools import islice, zip_longest
@@ -8,7 +9,7 @@ from typing import Literal
 
 from evaluation.base.table_reader.cells import role_in, squeezed
 from evaluation.base.table_reader.entitlement import meanings, names_voting
-from evaluation.base.table_reader.findings import ColumnUse, Findings
+from evaluation.base.table_reader.findings import Findings
 from evaluation.base.table_reader.remarks import Remark, as_remark, remark_of
 from evaluation.base.table_reader.rows import PERSONAL_COLUMNS, AttendanceRow, DeputyRow, VoterRow
 from evaluation.base.table_reader.sheets import Cells
@@ -80,6 +81,15 @@ _DEPUTIES = re.compile(r"(?<!选民)代表(?!小组|组|人)")  # 代表名册, 
 _REMARKS = re.compile(r"[(（【\[].*?[)）】\]]|[*＊:：/、]")
 
 
+_PLACE_KEY = re.compile(r"第(\d{1,3})列")  # of a column without a heading
+
+
+class Chosen(str):
+    """A field that somebody chose for a column. That column gets it, even where another has the field's usual word."""
+
+    __slots__ = ()
+
+
 @dataclass(frozen=True, slots=True)
 class Header:
     """`line` counts from 0; `columns` maps a place in the line to (field, word of the header).
@@ -137,19 +147,53 @@ def find_header(cells: Cells, names: Names = FIELDS, like: Like = LIKE) -> Heade
     """
     alone = None
     for line, values in islice(((line, values) for line, values in enumerate(cells) if values), SEARCHED_LINES):
-        if "name" not in {name for name, _word in _columns(values, names, like).values()}:
+        keyed = _with_chosen_keys(values, names) if sum(map(bool, values)) > 1 else values
+        if "name" not in {name for name, _word in _columns(keyed, names, like).values()}:
             continue
         words, last = _with_words_above(values, cells[line - 1] if line else [], names, like), line
         while last + 1 < len(cells) and _continues_header(cells[last + 1], words, names, like):
             last += 1
             words = [lower if squeezed(lower) else upper for lower, upper in zip_longest(cells[last], words)]
         title = " ".join(squeezed(cell) for row in cells[:line] for cell in row if cell is not None)
-        texts = ("" if word is None else str(word).strip() for word in words)
-        header = Header(last, _columns(words, names, like), title, tuple(map(word_of, words)), tuple(texts))
+        keyed = _with_chosen_keys(words, names)
+        texts = ["" if word is None else str(word).strip() for word, _key in zip_longest(words, keyed)]
+        header = Header(last, _columns(keyed, names, like), title, tuple(map(word_of, keyed)), tuple(texts))
         if len(header.columns) > 1:
             return header
         alone = alone or (header if "name" in header.fields else None)
     return alone
+
+
+def column_keys(words: Sequence[object]) -> list[str]:
+    """Return what answers call each column: its plain word, 日期#2 for the second 日期, and 第3列 without a heading."""
+    seen: Counter[str] = Counter()
+    keys = []
+    for place, word in enumerate(words):
+        plain = re.sub(r"(?<=.)#\d+$", "", plain_word(word)) or f"第{place + 1}列"
+        seen[plain] += 1
+        keys.append(plain if seen[plain] == 1 else f"{plain}#{seen[plain]}")
+    return keys
+
+
+def chosen_fields(answers: Mapping[str, str]) -> dict[str, str]:
+    """Return what the answers say of columns: key → field, which is empty for a column that is not to be read."""
+    return {key.removeprefix("column:"): Chosen(field) for key, field in answers.items() if key.startswith("column:")}
+
+
+def is_known_by_place(key: str) -> bool:
+    """Return whether this is the key of a column without a heading. What it means holds for one file only."""
+    return bool(_PLACE_KEY.fullmatch(key))
+
+
+def _with_chosen_keys(words: list[object], names: Names) -> list[object]:
+    """Head each column with its key, if it has no heading of its own and somebody has said what it means."""
+    chosen = [key for key, field in names.items() if isinstance(field, Chosen)]
+    if not chosen:
+        return words
+    width = max((int(place[1]) for key in chosen if (place := _PLACE_KEY.fullmatch(key))), default=0)
+    padded = [*words, *[""] * (width - len(words))]
+    pairs = zip(padded, column_keys(padded), strict=True)
+    return [key if key in chosen and key != plain_word(word) else word for word, key in pairs]
 
 
 def _with_words_above(values: list[object], above: list[object], names: Names, like: Like) -> list[object]:
@@ -194,20 +238,29 @@ def fields_of(kind: Kind) -> dict[str, str]:
     return {field: words[0] for field, words in WORDS.items() if field in TAKEN_OVER[kind] and field != "number"}
 
 
+def meanings_of(kind: Kind | None) -> dict[str, str]:
+    """Return what a column of a roster can be said to hold: its fields, or a remark."""
+    return fields_of(kind or "deputies") | {"remark": WORDS["remark"][0]}
+
+
 def _columns(values: list[object], names: Names, patterns: Like) -> dict[int, tuple[str, str]]:
-    """Map each field to one column, trying exact header matches before patterns."""
+    """Map each field to one column, trying what somebody chose, then exact header matches, then patterns."""
     words = {place: word for place, value in enumerate(values) if (word := word_of(value))}
     usual = [(names.get(plain_word(word), ""), place) for place, word in words.items()]
+    usual.sort(key=lambda match: not isinstance(match[0], Chosen))
     like = [(field, at) for field, form in patterns for at, word in words.items() if form.search(word)]
     found: dict[str, int] = {}
     for field, place in [*usual, *((field, at) for field, at in like if plain_word(words[at]) not in names)]:
         if field and field not in found and place not in found.values():
             found[field] = place
-    return {place: (field, words[place]) for field, place in sorted(found.items(), key=lambda item: item[1])}
+    return {place: (str(field), words[place]) for field, place in sorted(found.items(), key=lambda item: item[1])}
 
 
-def unread_columns(kind: Kind, cells: Cells, header: Header, findings: Findings, names: Names = FIELDS) -> None:
-    """Warn about columns whose data is neither imported nor used to decide who votes."""
+def account_for_columns(
+    kind: Kind, cells: Cells, header: Header, findings: Findings, names: Names
+) -> dict[int, str | None]:
+    """Return what each column of a roster is read as, and warn of those that are neither imported nor say who votes."""
+    read_as: dict[int, str | None] = {}
     skipped = {each.row for each in findings.skipped}
     lines = [line for row, line in enumerate(cells[header.line + 1 :], header.row + 1) if row not in skipped]
     for place in range(max([len(header.words), *map(len, lines)]) if header.words else 0):
@@ -217,7 +270,7 @@ def unread_columns(kind: Kind, cells: Cells, header: Header, findings: Findings,
         if not has_word and all(text.isdecimal() and len(text) <= len("9999") for text in below):  # empty, or serials
             continue
         if names.get(plain_word(word)) == "":  # somebody said that it is not to be read
-            findings.columns.append(ColumnUse(word, ""))
+            read_as[place] = ""
             continue
         unread = below if field not in TAKEN_OVER[kind] else []
         if kind == "deputies" and field in ("", "remark"):
@@ -226,11 +279,12 @@ def unread_columns(kind: Kind, cells: Cells, header: Header, findings: Findings,
         elif names_voting(word) or any(meanings(text) for text in below):
             unread = []
         used = field if field in TAKEN_OVER[kind] else "remark" if len(unread) < len(below) else ""
-        findings.columns.append(ColumnUse(word, "" if used == "number" else used))
+        read_as[place] = "" if used == "number" else used or (None if unread else "")
         if unread and len(unread) < len(below):
             findings.warn("remark_unread", header.row, word, words="；".join(list(dict.fromkeys(unread))[:MOST_NAMED]))
         elif unread:
             findings.warn("column_unread", header.row, word, word=word)
+    return read_as
 
 
 def kind_of(header: Header) -> Kind | None:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from documents.numerals import read_numeral
 from documents.spelling import NO_NAMES, Spellings
 from evaluation.base.table_reader.cells import squeezed, text_of
-from evaluation.base.table_reader.headers import Like, plain_word
+from evaluation.base.table_reader.headers import Like, chosen_fields, plain_word
 from evaluation.base.table_reader.namesakes import Namesakes
 from evaluation.base.table_reader.sheets import Cells
 
@@ -69,6 +69,10 @@ class Column:
     in_words: Callable[[str], str] | None = None
 
     @property
+    def holds_days(self) -> bool:
+        return self.wrong == "day_unreadable"
+
+    @property
     def may_recur(self) -> bool:
         return self.repeats or self.shared or self.joined or self.apart
 
@@ -124,8 +128,7 @@ class Layout:
         """Word of a column → key, with what somebody has matched by hand; empty for one that is not to be read."""
         words = dict.fromkeys(NUMBERING, "number")
         words |= {plain_word(word): key for key, column in self.by_key.items() for word in column.words}
-        matched = {key.removeprefix("column:"): field for key, field in answers.items() if key.startswith("column:")}
-        return words | {word: field for word, field in matched.items() if field in {"", *self.by_key}}
+        return words | {word: field for word, field in chosen_fields(answers).items() if field in {"", *self.by_key}}
 
     @property
     def like(self) -> Like:

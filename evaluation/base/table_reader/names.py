@@ -77,7 +77,14 @@ def meant_by(name: str, names: Collection[str]) -> tuple[bool, list[str]]:
 
 def why_no_name(text: str) -> str:
     """The code of the finding about a cell that `person_in` does not read."""
+    if is_bare_number(text):
+        return "number_for_name"
     return "formula_unsaved" if cells.is_formula(text) else "character_lost" if _LOST.search(text) else "unreadable"
+
+
+def is_bare_number(value: object) -> bool:
+    """Return whether a cell holds a number and nothing else. That is never a name."""
+    return bool(re.fullmatch(r"[+-]?\d+(?:[.,]\d+)*%?", cells.squeezed(value)))
 
 
 def looks_like_name(text: str) -> bool:

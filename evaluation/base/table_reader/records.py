@@ -9,12 +9,13 @@ from itertools import chain
 
 from evaluation.base.table_reader.cells import DITTO, NOTHING, is_formula, squeezed, text_of
 from evaluation.base.table_reader.days import in_year, may_lack_nought, year_in
+from evaluation.base.table_reader.excerpts import excerpt_of, guess_excerpt
 from evaluation.base.table_reader.findings import ColumnUse, Finding, Findings, Severity, SkippedRow
 from evaluation.base.table_reader.headers import FIELDS, find_header, plain_word
 from evaluation.base.table_reader.layouts import Column, Layout, may_be_thousands
 from evaluation.base.table_reader.lines import Body
 from evaluation.base.table_reader.lists import Lists, SheetList
-from evaluation.base.table_reader.names import meant_by, name_on_record, why_no_name
+from evaluation.base.table_reader.names import is_bare_number, meant_by, name_on_record, why_no_name
 from evaluation.base.table_reader.namesakes import ROW_BY_ROW, WHEREABOUTS, Namesake, question_about, told_apart
 from evaluation.base.table_reader.rows import FURTHER_CELL, FURTHER_NAME, SHEET, Line, in_order, typed_cells
 from evaluation.base.table_reader.sheets import Sheet, open_file
@@ -226,6 +227,7 @@ def _ask_for_header(sheets: Sequence[Sheet], layout: Layout, answers: Mapping[st
     needed = [layout.columns[0], *(column for column in layout.columns[1:] if column.needed and not column.in_title)]
     findings.error("columns_missing", 0, columns="、".join(column.words[0] for column in needed))
     names = layout.names(answers)
+    findings.excerpts += guess_excerpt(sheets, names)
     for sheet in sheets:
         if header := find_header(sheet.cells, {word: "name" for word, key in names.items() if key}, ()):
             for word in filter(None, header.words):
@@ -288,7 +290,8 @@ class ListReader:
         self._title = f"{self.header.title} {self.header.titles[0]}"
         self._sort_columns()
         word = next((word for word in self.header.words if re.search(WHEREABOUTS, word)), "")
-        if word and layout.people and layout.namesakes and "group" not in self._columns:
+        is_declined = self._names.get(plain_word(word)) == ""
+        if word and not is_declined and layout.people and layout.namesakes and "group" not in self._columns:
             self.body.take_groups_from(word)
 
     def read(self) -> list[Record]:
@@ -313,6 +316,7 @@ class ListReader:
             columns = frozenset(self.fields.values())
             self.records = [Record(record.row, record.values, columns | record.columns) for record in self.records]
         self._account_for_columns()
+        self._keep_excerpt()
         return self.records
 
     def _tell_apart_in_their_years(self) -> None:
@@ -418,12 +422,33 @@ class ListReader:
                 self.findings.error("column_unclear", self.header.row, word, word=word, values=examples)
             else:
                 self.findings.warn("column_unread", self.header.row, word, word=word)
-            self.findings.columns.append(ColumnUse(word, None, examples))
+            self.findings.columns.append(ColumnUse(word, None))
         self.findings.columns += [ColumnUse(word, "" if key == "number" else key) for word, key in self.fields.items()]
         for at, word in enumerate(self.header.words):
             column = self._columns.get(self.fields.get(word, ""))
             if column and not column.may_recur and at != self.header.words.index(word):
                 self.findings.warn("column_twice", self.header.row, word, word=word)
+
+    def _keep_excerpt(self) -> None:
+        """Keep the first rows for the preview, with what each column was read as."""
+        header = self.header
+        width = max([len(header.words), *map(len, self._cells[header.line + 1 :])])
+        words = [header.word_at(place) for place in range(width)]
+        fields: dict[int, str | None] = {}
+        for place, word in enumerate(words):
+            key = self.fields.get(word, "")
+            is_read = key in self._columns and (self._columns[key].may_recur or place == words.index(word))
+            if word in self.unknown:
+                fields[place] = None
+            elif key or any(header.words[place : place + 1]):
+                fields[place] = key if is_read else ""
+        first = header.first_row
+        rows = sorted(
+            {line.row for line in self.body.lines}
+            | {row for row in self.findings.lines if header.row < row <= first + len(self._cells)},
+            key=in_order,
+        )
+        self.findings.excerpts.append(excerpt_of(self._cells, header, rows, fields))
 
     def _record(self, line: Line) -> Record | None:
         self.findings.lines[line.row] = line
@@ -459,10 +484,7 @@ class ListReader:
     def _unread(self, row: int, key: str, word: str, cell: object) -> object:
         """Report a cell that was not understood. A missing year is asked once for a column, and only for this file."""
         column, text, day = self._columns[key], text_of(cell)[:40], None
-        if column.wrong == "day_unreadable" and may_lack_nought(cell):
-            self.findings.error("day_unclear", row, word, value=text, field=key)
-            return None
-        if column.wrong == "day_unreadable" and column.read(in_year(cell, LEAP_YEAR) or ""):
+        if column.holds_days and column.read(in_year(cell, LEAP_YEAR) or ""):
             if not (year := self.answer(f"{key}_year", "")):
                 self.findings.error("year_missing", row, word, value=text, field=key, question=f"value:{key}_year:")
                 return None
@@ -478,6 +500,16 @@ class ListReader:
         self.findings.warn("year_from_title", self.header.row, word, year=year)
         return dated
 
+    def _why_never_read(self, cell: object, column: Column) -> str:
+        """Return the code of the error about a cell that no importer may read, however its column reads others."""
+        if is_formula(squeezed(cell)):
+            return "formula_unsaved"
+        if column.holds_days and may_lack_nought(cell):
+            return "day_unclear"
+        if column.field == "name" and is_bare_number(cell) and squeezed(cell) not in self.findings.awaited:
+            return "number_for_name"
+        return ""
+
     def _value(self, line: Line, key: str, column: Column) -> object:
         if column.shared:
             return None
@@ -489,8 +521,8 @@ class ListReader:
             if column.needed:
                 self.findings.error("value_missing", line.row, word, field=key)
             return column.empty
-        if is_formula(text):
-            self.findings.error("formula_unsaved", line.row, word, value=text[:40], field=key)
+        if code := self._why_never_read(cell, column):
+            self.findings.error(code, line.row, word, value=text[:40], field=key)
             return None
         value = column.read(self._with_year(cell, word) if column.yearless else cell)
         if value is None and column.choices:

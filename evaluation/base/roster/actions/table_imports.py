@@ -19,6 +19,7 @@ from evaluation.base.roster.importing.importer import BaseImporter, Importer, Sa
 from evaluation.base.roster.importing.replacing import Replacement, ReplacingImporter
 from evaluation.base.roster.models import KnownAnswer, Membership, TableImport
 from evaluation.base.roster.transitions import UNDO_TABLE_IMPORT
+from evaluation.base.table_reader.headers import is_known_by_place
 from evaluation.base.table_reader.records import Reading
 
 RETENTION = timedelta(days=1)  # of a table that is not confirmed
@@ -66,11 +67,11 @@ def keep_answers(
     """Answers about columns and values are remembered for the office's later tables; the others are for this one."""
     # an empty cell ("value:FIELD:") means something else in every table
     lasting = {key for key in answers if key.startswith(("column:", "value:")) and not key.endswith(":")}
-    lasting = set(filter(importer.remembers, lasting))
+    lasting = {key for key in lasting if importer.remembers(key) and not is_known_by_place(key.removeprefix("column:"))}
     remember(table.congress_id, importer.memory, {key: answers[key] for key in lasting})
     importer.known_answers().filter(question__in=undone).delete()
     own = table.answers | {key: answer for key, answer in answers.items() if key not in lasting}
-    table.answers = {question: answer for question, answer in own.items() if question not in undone}
+    table.answers = {question: answer for question, answer in own.items() if question not in {*undone, *lasting}}
     table.save(update_fields=["answers"])
 
 

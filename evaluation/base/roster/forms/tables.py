@@ -1,4 +1,4 @@
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Any
 
 from django import forms
@@ -9,10 +9,10 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.limits import PASTED_TABLE, LongTextField, UploadField
 from evaluation.base.core.forms.doubts import question
 from evaluation.base.roster.comparing.steps import ANSWER
-from evaluation.base.roster.forms.table_answers import QUESTION
+from evaluation.base.roster.forms.table_answers import QUESTION, displaced_columns
 from evaluation.base.roster.parsing import ParsedTable
 from evaluation.base.roster.parsing.reader import CHOICES
-from evaluation.base.table_reader.headers import fields_of
+from evaluation.base.table_reader.headers import meanings_of
 from evaluation.base.table_reader.sheets import LARGEST_FILE
 
 ENDINGS = ".xlsx,.xls,.xlsm,.et,.ods,.csv,.tsv,.txt,.docx,.doc,.wps,.htm,.html,.mht"
@@ -80,11 +80,15 @@ def _changed(values: list[str], key: str, parsed: ParsedTable) -> str:
     return next((text for text in reversed(texts) if text != known), texts[-1])
 
 
-def columns_in(posted: QueryDict, parsed: ParsedTable) -> dict[str, str]:
-    """The submitted column mappings: header → field, empty for an ignored column."""
-    fields = {"", *fields_of(parsed.kind)} if parsed.kind else set()
-    matched = {key.removeprefix("column:"): str(field) for key, field in posted.items() if key.startswith("column:")}
-    return {word: field for word, field in matched.items() if field in fields}
+def columns_in(posted: QueryDict, parsed: ParsedTable, earlier: Collection[str]) -> dict[str, str]:
+    """Return the changed meanings of columns: question → field, which is empty for a column that is not to be read.
+
+    `earlier` are the questions that were answered before.
+    """
+    fields = {"", *meanings_of(parsed.kind)}
+    asked = (key for key in posted if key.startswith("column:") and QUESTION.fullmatch(key))
+    answers = {key: field for key in asked for field in posted.getlist(key) if field in fields}
+    return displaced_columns(answers, parsed.account, earlier, recurring=("remark",)) | answers
 
 
 def values_in(posted: QueryDict) -> dict[str, str]:

@@ -9,8 +9,20 @@ from evaluation.base.roster.parsing.deputies import read_deputies
 from evaluation.base.roster.parsing.repeats import once
 from evaluation.base.roster.parsing.voters import read_attendance, read_voters
 from evaluation.base.table_reader.cells import NamedTerm, level_in_title, terms_by_level, terms_in_title, text_of
+from evaluation.base.table_reader.excerpts import excerpt_of, guess_excerpt
 from evaluation.base.table_reader.findings import Finding, Findings, Severity
-from evaluation.base.table_reader.headers import FIELDS, LIKE, Header, Kind, Names, kind_of, unread_columns
+from evaluation.base.table_reader.headers import (
+    FIELDS,
+    LIKE,
+    Chosen,
+    Header,
+    Kind,
+    Names,
+    account_for_columns,
+    chosen_fields,
+    kind_of,
+    plain_word,
+)
 from evaluation.base.table_reader.lines import Body
 from evaluation.base.table_reader.lists import Lists, SheetList
 from evaluation.base.table_reader.rows import AnyRow, AttendanceRow, DeputyRow, Line, VoterRow, in_order, typed_cells
@@ -75,6 +87,11 @@ class ReadOptions:
     spellings: Spellings = NO_NAMES  # the deputies' names
 
     @property
+    def names(self) -> Names:
+        """Word of a column → field, with what the office has chosen for all its tables or for this one."""
+        return FIELDS | {word: Chosen(field) for word, field in self.columns.items()} | chosen_fields(self.answers)
+
+    @property
     def typed(self) -> dict[int, dict[str, str]]:
         """Corrected cells: row → field → text."""
         return typed_cells(self.answers)
@@ -92,12 +109,14 @@ def read_table(data: bytes, wanted: ReadOptions | None = None) -> ParsedTable:
 
 def table_of(sheets: Sequence[Sheet], wanted: ReadOptions) -> ParsedTable:
     """The people on these sheets."""
-    findings, names = Findings(), {**FIELDS, **wanted.columns}
+    findings, names = Findings(), wanted.names
     findings.this_year, findings.answers = wanted.this_year, dict(wanted.answers)
     lists = Lists(sheets, names, LIKE, answers=wanted.answers, file_name=wanted.name, names_alone=True)
     kind = wanted.kind or next(filter(None, (kind_of(each.header) for each in lists.offered)), None)
     taken = _of_kind(lists, kind)
     lists.account(taken, findings)
+    if kind is None or not any(each.header.words for each in taken):
+        findings.excerpts += guess_excerpt(sheets, names, needs_known_word=bool(taken))
     if not taken:
         findings.error("no_header", 0)
         return ParsedTable(wanted.kind, (), tuple(findings.all[-1:]), account=findings)
@@ -108,7 +127,11 @@ def table_of(sheets: Sequence[Sheet], wanted: ReadOptions) -> ParsedTable:
     rows: list[AnyRow] = []
     for each in taken:
         rows += _people(kind, each.cells, each.header, findings, wanted)
-        unread_columns(kind, each.cells, each.header, findings, names)
+        read_as = account_for_columns(kind, each.cells, each.header, findings, names)
+        if each.header.words:
+            own = range(each.header.row + 1, each.header.first_row + len(each.cells) + 1)
+            listed = (row for row in findings.lines if row in own)
+            findings.excerpts.append(excerpt_of(each.cells, each.header, sorted(listed), read_as))
     words = {field: word for header in reversed(headers) for field, word in header.columns.values()}
     rows = _numbered(once(rows, words, findings, wanted.apart))
     if not rows and not any(finding.severity is Severity.ERROR for finding in findings.all):
@@ -144,6 +167,12 @@ def _numbered(rows: list[AnyRow]) -> list[AnyRow]:
 
 def _people(kind: Kind, cells: Cells, header: Header, findings: Findings, wanted: ReadOptions) -> Sequence[AnyRow]:
     body = Body(cells, header, findings, wanted.typed, spellings=wanted.spellings)
+    names = wanted.names
+    if declined := {word for word in header.words if names.get(plain_word(word)) == ""}:  # not even as remarks
+        body.lines[:] = [
+            replace(line, cell_texts=tuple(cell for cell in line.cell_texts if cell[0] not in declined))
+            for line in body.lines
+        ]
     if kind == "voters":
         return read_voters(body, header, findings)
     if kind == "attendance":

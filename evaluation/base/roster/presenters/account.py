@@ -1,9 +1,6 @@
-"""What became of every sheet, column and row of a file, for any preview."""
+"""What became of every sheet and row of a file, for any preview."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass
-
-from django.utils.translation import gettext as _
 
 from evaluation.base.roster.wording import SKIPPED, row_label
 from evaluation.base.table_reader.findings import Findings
@@ -14,7 +11,7 @@ SHOWN = 200
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """What a column or a value means. `choices` are (answer, label)."""
+    """What a value means. `choices` are (answer, label)."""
 
     key: str
     label: str
@@ -23,11 +20,10 @@ class Question:
 
 
 class FileAccount:
-    """`labels`: field → its usual word."""
+    """The sheets of a file, and the rows that were skipped."""
 
-    def __init__(self, findings: Findings, labels: Mapping[str, str]) -> None:
+    def __init__(self, findings: Findings) -> None:
         self.sheets = [(sheet, SKIPPED[sheet.why] if sheet.why else "") for sheet in findings.sheets]
-        self.columns = {use.word: labels.get(use.field or "", "") or _("Not imported") for use in findings.columns}
         skipped = sorted(dict.fromkeys(findings.skipped), key=lambda row: in_order(row.row))
         self.skipped = [(row_label(row.row, findings), row.text, SKIPPED[row.why]) for row in skipped[:SHOWN]]
         self.skipped_count = len(skipped)

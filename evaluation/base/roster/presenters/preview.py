@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any, NamedTuple
 
 from django.utils.translation import gettext as _
@@ -14,14 +15,15 @@ from evaluation.base.roster.models import Deputy, Mandate, StandingMember, Voter
 from evaluation.base.roster.parsing import Finding
 from evaluation.base.roster.parsing.reader import CHOICES, value_question
 from evaluation.base.roster.presenters.account import FileAccount, Question
+from evaluation.base.roster.presenters.columns import ColumnTables
 from evaluation.base.roster.presenters.namesakes import Comparison, comparison_of
 from evaluation.base.roster.presenters.voting import VotingGroup, voting_groups
 from evaluation.base.roster.states import GroupRole, Level, Sex
 from evaluation.base.roster.wording import reason_of, row_label
 from evaluation.base.table_reader.cells import text_of
-from evaluation.base.table_reader.headers import WORDS, fields_of
+from evaluation.base.table_reader.headers import fields_of, meanings_of
 from evaluation.base.table_reader.remarks import first_day
-from evaluation.base.table_reader.rows import in_order, typed_cells
+from evaluation.base.table_reader.rows import FURTHER_NAME, in_order, typed_cells
 
 SHOWN = 100  # lines of each list on the page; the Excel table of the preview has all
 # what a line says about somebody new, before the telephone and the years of earlier reports
@@ -37,6 +39,7 @@ CLOSED: dict[str, dict[str, Any]] = {
 FROM_REMARKS = {"ended_on": gettext_lazy("Mandate ended on"), "leave_reason": gettext_lazy("On leave")}
 FROM_REMARKS |= {"started_on": gettext_lazy("First day in office")}
 HIDDEN = ("identity", "remark")  # read, and kept nowhere
+_SHOWN_AS_READ = ("sex", "birth_month", "phone", "level", "group_role", "started_on", "ended_on")
 _PHONES_IN_ONE_LINE = 4  # from so many missing numbers on
 
 
@@ -86,11 +89,11 @@ class PersonLine:
 
 
 class PageParts(NamedTuple):
-    """The templates that fill in the preview: what saving would do, further questions and checks, and the rows."""
+    """The templates that fill in the preview: what saving would do, further questions and checks, and further rows."""
 
     summary: str
     checks: str
-    rows: str
+    rows: str = ""
 
 
 class PreviewPage:
@@ -116,7 +119,7 @@ class PreviewPage:
 
     @property
     def account(self) -> FileAccount:
-        return FileAccount(self.parsed.account, {**self.fields, "remark": WORDS["remark"][0]})
+        return FileAccount(self.parsed.account)
 
     @property
     def value_questions(self) -> list[Question]:
@@ -142,12 +145,21 @@ class PreviewPage:
         """Whom the table leaves in doubt, by reason; the guests; those who vote."""
         return voting_groups(self.preview.steps) if self.preview.kind != "deputies" else []
 
-    @property
-    def column_questions(self) -> list[Question]:
-        """Ask about each column that nobody has matched yet."""
-        choices = [("", _("Do not import this column")), *self.fields.items()]
-        words = (finding.facts["word"] for finding in self.preview.warnings if finding.code == "column_unread")
-        return [Question(f"column:{word}", str(word), choices) for word in words]
+    @cached_property
+    def as_read(self) -> ColumnTables:
+        """Return the first rows under the file's headings. The lists of who is created and changed have all."""
+        meanings, findings = meanings_of(self.parsed.kind), self.parsed.account
+        excerpted = {row for excerpt in findings.excerpts for row in excerpt.rows}
+        lines = {row: self.parsed.lines[row].cells for row in excerpted if row in self.parsed.lines}
+        values = {row: {field: text_of(cell) for field, cell in cells.items()} for row, cells in lines.items()}
+        for person in (person for person in self.parsed.rows if person.row in values):
+            read = {field: _value(field, getattr(person, field, "")) for field in _SHOWN_AS_READ}
+            values[person.row] |= {field: text for field, text in read.items() if text}
+        for row in {row % FURTHER_NAME for row in self.parsed.lines if row >= FURTHER_NAME} & values.keys():
+            del values[row]["name"]  # a cell with several names is shown as it is
+        for texts in values.values():  # an identity number is read, and shown nowhere
+            texts["identity"] = "…" * bool(texts.get("identity"))
+        return ColumnTables(findings, lambda _excerpt, _column: meanings, values=values)
 
     @property
     def shows_findings(self) -> bool:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
+from functools import cached_property
 from itertools import islice, zip_longest
 from typing import Any
 
@@ -17,9 +18,9 @@ from evaluation.base.roster.importing.replacing import Replacement
 from evaluation.base.roster.models import TableImport
 from evaluation.base.roster.parsing import Finding
 from evaluation.base.roster.presenters.account import FileAccount, Question
+from evaluation.base.roster.presenters.columns import ColumnTables
 from evaluation.base.roster.presenters.preview import SHOWN, CellLine, PageParts, corrected_lines
 from evaluation.base.roster.wording import reason_of, reason_on_sheet, row_in_sentence, row_label
-from evaluation.base.table_reader.headers import plain_word
 from evaluation.base.table_reader.layouts import Column
 from evaluation.base.table_reader.records import Comparison, Overwritten, Reading, Record
 from evaluation.base.table_reader.rows import FURTHER_NAME, SHEET
@@ -92,7 +93,6 @@ def _text(cell: object, *, in_full: bool) -> str:
 
 
 MOST_SLIPS = 3  # rows with one unknown word that are still offered for correction one by one
-MOST_COLUMNS = 8  # of a wider table, optional ones that are empty throughout are not shown
 YEARS_BACK = 5  # a term
 
 
@@ -122,7 +122,7 @@ class ImportPage:
     A file that is added has an `addition` if it could replace an import instead.
     """
 
-    parts = PageParts("roster/table_summary.html", "roster/table_checks.html", "roster/table_rows.html")
+    parts = PageParts("roster/table_summary.html", "roster/table_checks.html")
     shows_findings = True
 
     def __init__(
@@ -153,8 +153,7 @@ class ImportPage:
         self.errors = [self._cell_line(finding) for finding in errors[:SHOWN]]
         self.warnings = [self._cell_line(finding) for finding in warnings[:SHOWN]]
         self.more = len(errors) + len(warnings) - len(self.errors) - len(self.warnings)
-        self.more_rows = max(len(reading.records) - SHOWN, 0)
-        self.account = FileAccount(reading.findings, self.labels)
+        self.account = FileAccount(reading.findings)
 
     @property
     def digest(self) -> str:
@@ -199,15 +198,6 @@ class ImportPage:
         return Question(key, label, [(word, word) for word in choices], shown)
 
     @property
-    def column_questions(self) -> list[Question]:
-        choices = [("", _("Do not import this column")), *self.labels.items()]
-        unknown = {use.word: use.examples for use in self.reading.findings.columns if use.field is None}
-        return [
-            Question(f"column:{plain_word(word)[:60]}", f"{word}（{examples}）" if examples else word, choices)
-            for word, examples in unknown.items()
-        ]
-
-    @property
     def corrected(self) -> list[CellLine]:
         findings = self.reading.findings
         return corrected_lines(self._answers, findings.placed | self.labels, lambda row: row_in_sentence(row, findings))
@@ -225,44 +215,38 @@ class ImportPage:
                 answered.append((key, text.removesuffix(":") or dated or "—", answer))
         return answered
 
-    @property
-    def headings(self) -> list[str]:
-        return [column.words[0] for column in self._shown_columns]
+    @cached_property
+    def as_read(self) -> ColumnTables:
+        """Return the first rows under the file's headings. Texts of several columns stand in those, and not again."""
+        further = {key: column.words[0] for key, column in self._columns.items() if not (column.apart or column.joined)}
+        return ColumnTables(
+            self.reading.findings,
+            lambda _excerpt, _column: self.labels,
+            values=self._values_read(),
+            further=further,
+            most_rows=SHOWN,
+        )
 
-    @property
-    def _shown_columns(self) -> list[Column]:
-        fields = self.reading.records[0].values if self.reading.records else {}
-        columns = [column for column in self._columns.values() if not column.repeats or column.field in fields]
-        if len(columns) <= MOST_COLUMNS:
-            return columns
-        filled = {
-            key for record in self.reading.records for key, value in record.values.items() if value not in {None, ""}
-        }
-        return [column for column in columns if column.needed or column.field in filled]
+    def _values_read(self) -> dict[int, dict[str, str]]:
+        """Return the values of the rows that may be shown. A row that gives several records has those of all."""
+        excerpted = {row for excerpt in self.reading.findings.excerpts for row in excerpt.rows}
+        records: dict[int, list[Record]] = {}
+        for record in self.reading.records:
+            if (row := record.row % FURTHER_NAME) in excerpted:
+                records.setdefault(row, []).append(record)
+        values: dict[int, dict[str, str]] = {row: {} for row in records}
+        for key, column in self._columns.items():
+            words = {value: word for word in reversed(column.choices) if (value := column.read(word)) is not None}
+            for row, own in records.items():
+                texts = dict.fromkeys(self._cell(each, column, words) for each in own if column.field in each.values)
+                if texts:
+                    values[row][key] = "、".join(filter(None, texts))
+        return values
 
     def _cell(self, record: Record, column: Column, chosen: dict[object, str]) -> str:
         value = record.values[column.field]
         words = column.in_words(self.reading.cell(f"cell:{record.row}:{column.field}")) if column.in_words else ""
         return words or _shown(chosen.get(value, value))
-
-    @property
-    def rows(self) -> list[tuple[int | str, list[tuple[str, str]]]]:
-        """The first records: the row, and (heading, value) of each cell."""
-        columns = self._shown_columns
-        words = [
-            {value: word for word in reversed(column.choices) if (value := column.read(word)) is not None}
-            for column in columns
-        ]
-        return [
-            (
-                row_label(record.row, self.reading.findings),
-                [
-                    (column.words[0], self._cell(record, column, chosen))
-                    for column, chosen in zip(columns, words, strict=True)
-                ],
-            )
-            for record in self.reading.records[:SHOWN]
-        ]
 
     def _cell_line(self, finding: Finding) -> CellLine:
         field = finding.facts.get("field")
@@ -318,7 +302,7 @@ def _folded(findings: list[Finding], everywhere: list[Finding]) -> list[Finding]
 def _shown(value: object) -> str:
     if isinstance(value, tuple):
         return "、".join(map(str, value))
-    return "—" if value is None or value == "" else str(value)
+    return "" if value is None else str(value)
 
 
 def reading_data(reading: Reading) -> dict[str, Any]:

@@ -31,6 +31,8 @@ from evaluation.base.roster.presenters.preview import PreviewPage
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Level
 from evaluation.base.roster.views.imported import say_saved
+from evaluation.base.table_reader.excerpts import FileColumn
+from evaluation.base.table_reader.headers import is_known_by_place
 
 if TYPE_CHECKING:
     from documents.tables import Value
@@ -160,14 +162,23 @@ def _needs_a_look(before: Preview, after: Preview) -> bool:
     """Whether what was typed raises something that the person has not seen."""
     news = any(warning not in before.warnings for warning in after.warnings)
     others = [step.person for step in after.steps] != [step.person for step in before.steps]
-    return bool(after.errors or after.unanswered or after.doubted_term or news or others or after.kind != before.kind)
+    is_read_otherwise = after.kind != before.kind or _columns_read(after) != _columns_read(before)
+    return bool(after.errors or after.unanswered or after.doubted_term or news or others or is_read_otherwise)
+
+
+def _columns_read(preview: Preview) -> list[FileColumn]:
+    return [column for excerpt in preview.parsed.account.excerpts for column in excerpt.columns if column.field]
 
 
 def _keep_answers(request: MemberRequest, importer: RosterImporter, table: TableImport) -> None:
     parsed = read_uploaded(table)
-    for word, field in columns_in(request.POST, parsed).items():
-        importing.match_column(congress=table.congress, word=word, field=field, by=request.membership)
     answers = answers_in(request.POST, parsed) | values_in(request.POST)
+    earlier = [*table.answers, *(f"column:{known.word}" for known in table.congress.known_columns.all())]
+    for question, field in columns_in(request.POST, parsed, earlier).items():
+        if is_known_by_place(word := question.removeprefix("column:")):
+            answers[question] = field
+        else:
+            importing.match_column(congress=table.congress, word=word, field=field, by=request.membership)
     if request.POST.get("kind") in dict(KINDS):
         answers[LISTS] = request.POST["kind"]
     keep_answers(importer, table, answers, request.POST.getlist("undo"))

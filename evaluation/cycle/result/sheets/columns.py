@@ -117,6 +117,7 @@ def read_columns(
     findings.columns[uses:] = [
         replace(use, field=named.get(use.field or "", use.field)) for use in findings.columns[uses:]
     ]
+    _name_roles_in_excerpt(findings, roles)
     unclear = {header.word_at(place): place for place, role in roles.items() if role == UNCLEAR}
     findings.all[before:] = [
         finding
@@ -126,7 +127,15 @@ def read_columns(
     for word, place in unclear.items():
         examples = "、".join(list(dict.fromkeys(map(text_of, cells_below(listed, place))))[:MOST_NAMED])
         findings.error("column_unclear", header.row, word, word=word, values=examples[:40])
-    return _without_struck(records, listed, findings)
+    return _without_struck([record for record in records if record.values["name"] is not None], listed, findings)
+
+
+def _name_roles_in_excerpt(findings: Findings, roles: Roles) -> None:
+    """Make the excerpt of the list that was just read say each column's role, and not the field of its place."""
+    excerpt = findings.excerpts[-1]
+    fields = {place: None if role == UNCLEAR else role for place, role in roles.items()}
+    columns = tuple(replace(column, field=fields.get(column.place, PASSED)) for column in excerpt.columns)
+    findings.excerpts[-1] = replace(excerpt, columns=columns)
 
 
 def _without_struck(records: list[Record], listed: SheetList, findings: Findings) -> list[Record]:

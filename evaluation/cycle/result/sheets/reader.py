@@ -4,8 +4,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from evaluation.base.table_reader.cells import squeezed
+from evaluation.base.table_reader.excerpts import guess_excerpt
 from evaluation.base.table_reader.findings import Findings
+from evaluation.base.table_reader.headers import chosen_fields
 from evaluation.base.table_reader.sheets import Sheet
+from evaluation.cycle.result.sheets.columns import SUBJECT
 from evaluation.cycle.result.sheets.groups import ask_about_other_sheets, pass_over_other_sheets, without_other_halls
 from evaluation.cycle.result.sheets.questions import Expected
 from evaluation.cycle.result.sheets.score_file import ScoreSheets, has_score_sheet, read_score_sheets
@@ -34,9 +37,18 @@ def read_count_file(
     if bool(expected.maxima) if expected.is_ballot else has_score_sheet(sheets):
         scores = read_score_sheets(sheets, findings, expected)
         ask_about_other_sheets(expected, findings)
+        _offer_columns(sheets, findings)
         return CountFile(findings, scores=scores)
     lists = read_totals(sheets, findings, fewest_grades=fewest_grades, expected=expected)
     ask_about_other_sheets(expected, findings)
+    _offer_columns(sheets, findings)
     if expected.is_ballot:
         lists = with_entries_of_ballot(without_other_halls(lists, expected, findings), expected, findings)
     return CountFile(findings, totals=with_halls_added(lists, expected, findings))
+
+
+def _offer_columns(sheets: Sequence[Sheet], findings: Findings) -> None:
+    """If no list was found, keep the likeliest table, so that somebody can name its columns in the preview."""
+    if not findings.excerpts:
+        names = dict.fromkeys(SUBJECT.words, "name") | chosen_fields(findings.answers)
+        findings.excerpts += guess_excerpt(sheets, names)

@@ -72,9 +72,10 @@ def read_tally(
         column for column in layout.columns if any(own.get(column.field) not in {None, ""} for _row, own in values)
     ]
     records = [Record(row, {column.field: own.get(column.field) for column in shown}) for row, own in values]
-    # the preview hides the empty columns
-    optional = [replace(column, repeats=column not in shown) for column in layout.columns]
-    reading = TallyReading(replace(layout, columns=optional), records, findings)
+    # With several halls or criteria side by side, each column but that of the names may come again.
+    subject, *others = layout.columns
+    recurring = [subject, *(replace(column, repeats=True) for column in others)]
+    reading = TallyReading(replace(layout, columns=recurring), records, findings)
     if faulty_rows(findings):
         return reading
     read = {record.values["name"] for record in records}

@@ -88,14 +88,8 @@ def _figure(field: str, word: str, like: str) -> Column:
     return Column(field, (word,), like=like, read=read_figure, wrong="figure_unreadable")
 
 
-def _read_name(value: object) -> object:
-    """Return a deputy's name. A bare number is none: it is a figure that stands in the column of names."""
-    return None if read_number(value) is not None else SUBJECT.read(value)
-
-
 NAME = replace(
     SUBJECT,
-    read=_read_name,
     words=("姓名", "代表姓名"),
     like=r"^(?:(?:述职|被?(?:测评|评议))(?:人大)?(?:代表|人员?|对象)|(?:人大)?代表)的?(?:姓名)?$",
     longest=LONGEST_TEXT,

@@ -8,19 +8,21 @@ from functools import cached_property, partial
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
+from django.http import QueryDict
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from documents.characters import one_line, printable
 from evaluation.base.roster.actions.table_imports import RETENTION
+from evaluation.base.roster.forms.table_answers import displaced_columns
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.office import level_word
 from evaluation.base.roster.presenters.account import Question
+from evaluation.base.roster.presenters.columns import ColumnTables
 from evaluation.base.roster.states import Level
 from evaluation.base.roster.wording import reason_of
-from evaluation.base.table_reader.findings import Finding, Severity
-from evaluation.base.table_reader.headers import plain_word
+from evaluation.base.table_reader.findings import UNDECIDED, Finding, Severity
 from evaluation.base.table_reader.rows import SHEET
 from evaluation.cycle.plan.from_above import plan_sent_down
 from evaluation.cycle.plan.queries import rules_of
@@ -29,6 +31,7 @@ from evaluation.outcomes.figures.returns.adding import in_words
 from evaluation.outcomes.figures.returns.checks import grades_against, with_reasons
 from evaluation.outcomes.figures.returns.completing import at_levels_of
 from evaluation.outcomes.figures.returns.contents import Contents, NamedResult
+from evaluation.outcomes.figures.returns.meanings import meanings_of
 from evaluation.outcomes.figures.returns.models import OfficeReturn, ReturnFile
 from evaluation.outcomes.figures.returns.own_deputies import (
     read_as_confirmed,
@@ -55,6 +58,7 @@ from evaluation.outcomes.figures.returns.reading.parts import row_in_words
 from evaluation.outcomes.figures.returns.reading.tables import VOTES
 
 _LONGEST_NAME = 120
+_RECURRING = (VOTES, "abstained")  # several columns of a table may hold these
 _MOST_SHOWN = 50  # findings of one kind about one file
 
 
@@ -88,14 +92,11 @@ def _is_list_and_totals(rivals: Sequence[Candidate]) -> bool:
 
 def _is_asked(finding: Finding) -> bool:
     """The preview shows it as a question."""
-    return finding.code == "column_unclear" or "question" in finding.facts
+    return "question" in finding.facts
 
 
 def _choices(finding: Finding) -> list[tuple[str, str]]:
-    if finding.code != "column_unclear":
-        return [(choice, choice) for choice in str(finding.facts.get("choices", "")).splitlines()]
-    meanings = [(VOTES, _("Votes for a grade")), ("abstained", "弃权"), ("present", "参评人数")]
-    return [("", _("Do not import this column")), *meanings]
+    return [(choice, choice) for choice in str(finding.facts.get("choices", "")).splitlines()]
 
 
 @dataclass(frozen=True, slots=True)
@@ -155,6 +156,7 @@ class FilePreview:
     warnings: list[tuple[str, str, str]]
     questions: list[FileQuestion]
     rows: list[PreviewRow]
+    as_read: ColumnTables
 
 
 def _at_true_levels(
@@ -239,10 +241,19 @@ class Preview:
                 rows=[
                     good.get(id(read)) or self._row(Candidate(number, read), is_good=False) for read in reading.returns
                 ],
+                as_read=self._as_read[number],
             )
             for number, (file, reading) in enumerate(zip(self.files, self._batch.readings, strict=True))
         ]
         return sorted(previews, key=lambda file: not (file.errors or file.questions))
+
+    @cached_property
+    def _as_read(self) -> list[ColumnTables]:
+        """Return the tables of each file, under its own headings."""
+        return [
+            ColumnTables(reading.findings, meanings_of, prefix=f"{file.pk}/")
+            for file, reading in zip(self.files, self._batch.readings, strict=True)
+        ]
 
     @property
     def to_save(self) -> int:
@@ -315,7 +326,7 @@ class Preview:
         raised: dict[str, list[Finding]] = defaultdict(list)
         for finding in findings_of(reading):
             if finding.severity is Severity.ERROR and _is_asked(finding):
-                raised[str(finding.facts.get("question") or f"column:{plain_word(finding.column)}")].append(finding)
+                raised[str(finding.facts["question"])].append(finding)
         questions = []
         for question, findings in raised.items():
             first, key = findings[0], f"{self.files[number].pk}/{question}"
@@ -361,6 +372,22 @@ class Preview:
 
     def _key(self, candidate: Candidate) -> str:
         return f"{self.files[candidate.file].pk}/{candidate.read.row}"
+
+    def keep_columns(self, posted: QueryDict) -> bool:
+        """Keep the changed meanings of columns, and return whether there are any. The files must then be read again."""
+        changed = []
+        for file, reading, tables in zip(self.files, self._batch.readings, self._as_read, strict=True):
+            answers = {
+                column.question.partition("/")[2]: answer
+                for column in tables.columns
+                for answer in posted.getlist(column.question)
+                if answer != UNDECIDED and answer in dict(column.choices)
+            }
+            if answers:
+                file.answers |= displaced_columns(answers, reading.findings, file.answers, _RECURRING) | answers
+                changed.append(file)
+        ReturnFile.objects.bulk_update(changed, ["answers"])
+        return bool(changed)
 
     def keep_answers(self, posted: Mapping[str, str]) -> bool:
         """Whether any question was answered. The files must then be read again."""

@@ -82,18 +82,20 @@ def returns_preview(request: MemberRequest) -> HttpResponse:
         forget_files(waiting)
         return redirect(_after_saving(request, year))
     preview = Preview(files, by)
-    if request.method == "POST" and request.POST.get("save") != shown:
+    if request.method == "POST" and shown not in {request.POST.get("save"), request.POST.get("columns")}:
         messages.warning(request, _("Nothing was saved: other files were uploaded in the meantime. Check these."))
         return redirect("returns_preview")
+    if is_read_again := _keep_columns(request, preview):
+        preview = Preview(files, by)
     read = [row for file in preview.by_file for row in file.rows if row.contents.office]
     changing = [row.contents.office for row in read if row.replaces and not row.is_stored]
     if first := _names_first(request, year, changing):
         return first
     count = Counter(row.contents.office for row in read)
     days = ReceivedForm(posted(request), rows=[row for row in read if row.is_good or count[row.contents.office] == 1])
-    if not days.is_valid():
+    if not days.is_valid() or is_read_again:
         facts = {"page": preview, "shown": shown, "rows": days.rows, **_preview_fields(request, preview, days)}
-        return render(request, "figures/returns/preview.html", facts, status=422 if days.is_bound else 200)
+        return render(request, "figures/returns/preview.html", facts, status=422 if days.errors else 200)
     if preview.keep_answers(request.POST.dict()):
         preview = Preview(files, by)
     if saved := preview.save(days.cleaned_data):
@@ -101,6 +103,16 @@ def returns_preview(request: MemberRequest) -> HttpResponse:
     if preview.to_keep:
         messages.success(request, _("Files kept with the returns: %s") % len(preview.to_keep))
     return redirect("returns_preview" if waiting.all().exists() else _after_saving(request, year))
+
+
+def _keep_columns(request: MemberRequest, preview: Preview) -> bool:
+    """Keep the meanings of columns, and return whether the preview must be seen again before anything is saved."""
+    if not preview.keep_columns(request.POST) and "columns" not in request.POST:
+        return False
+    preview.keep_answers(request.POST.dict())
+    if "save" in request.POST:
+        messages.warning(request, _("Nothing was imported yet. Your changes are in the preview: check it again."))
+    return True
 
 
 def _preview_fields(request: MemberRequest, preview: Preview, days: ReceivedForm) -> dict[str, object]:

@@ -148,7 +148,7 @@ def _settle_day(reader: ListReader, record: Record) -> None:
             values["day"] = day
     elif day := read_first_date(cell) or (read_first_date(in_year(cell, year) or "") if year else None):
         values["day"] = day
-    elif _year(cell) is None and not (year and (in_year(cell, year) or may_lack_nought(cell))):
+    elif _year(cell) is None and not (year and in_year(cell, year)):
         reader.findings.error("day_unreadable", record.row, word, value=squeezed(cell)[:40], field="day")
     elif "月" in (text := squeezed(cell)) or re.search(r"\d[./-]\d", text):
         reader.findings.warn("day_not_kept", 0, word, value=text[:40])
@@ -188,7 +188,8 @@ def _is_unread(reader: ListReader, record: Record, word: str, text: str) -> bool
             return record.values["name"] not in reader.layout.printed
         case "day":
             cell = reader.line_of(record).cells.get("day")
-            return bool(cell) and not (record.values["day"] or _year(in_year(cell, 2024) or cell))
+            is_day = record.values["day"] or may_lack_nought(cell) or _year(in_year(cell, 2024) or cell)
+            return bool(cell) and not is_day
         case "problem" | "state":
             return bool(re.fullmatch(_NO_REPORT, text)) or NOT_REPORTED in text
         case "":
@@ -283,7 +284,11 @@ REPORTS = Layout(
             wrong="year_unreadable",
         ),
         Column(
-            "day", ("述职日期", "日期", "时间"), like=r"^(?:述职|评议|测评|会议)+(?:日期|时间)$", read=lambda cell: cell
+            "day",
+            ("述职日期", "日期", "时间"),
+            like=r"^(?:述职|评议|测评|会议)+(?:日期|时间)$",
+            read=lambda cell: cell,
+            wrong="day_unreadable",
         ),
         Column(
             "voters",

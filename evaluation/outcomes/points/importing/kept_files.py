@@ -55,7 +55,7 @@ def _take_balance(reader: ListReader, year: int = 0) -> None:
     any_total = rf"{_ANY_CHECKED}|(?:{_SUM})?{_SCORE}|[合总]计"
     patterns = (_CHECKED_SUM, _ANY_CHECKED, any_total, _of_year(year), _of_year(r"20\d\d"))
     checked_sums, checked, totals, of_year, dated = (
-        [at for at, word in enumerate(header.words) if re.fullmatch(pattern, word) and said[word] != ""]
+        [at for at, word in enumerate(header.words) if re.fullmatch(pattern, word) and said[word] in {None, "points"}]
         for pattern in patterns
     )
     chosen = [at for at, word in enumerate(header.words) if said[word] == "points"]
@@ -194,7 +194,11 @@ def _checked_points(value: object) -> Decimal | None:
 def _take_last_check(reader: ListReader) -> None:
     """Of 分值, 初审分 and 核定分 side by side, the score is the checked one that stands last."""
     words, taken = reader.header.words, reader.header.column_of("points")
-    checks = [at for at, word in enumerate(words) if re.fullmatch(_CHECKED, word) and reader.fields.get(word) != ""]
+    checks = [
+        at
+        for at, word in enumerate(words)
+        if re.fullmatch(_CHECKED, word) and reader.fields.get(word, "points") == "points"
+    ]
     if not checks or f"column:{plain_word(words[taken])}" in reader.answers:
         return
     word = words[checks[-1]]

@@ -19,7 +19,7 @@ from evaluation.work.duty.attendance.text import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.work.duty.attendance.words import LEAVE, Entry, entry_in, legend_in
 from evaluation.work.duty.kinds import ACTIVITY_WORDS, Kind
 
-NOT_INVITED, NO_EVENT = "未邀请", "不导入此列"
+NOT_INVITED = "未邀请"
 NAME = ATTENDANCE.columns[0]
 WORDS = dict(zip((PRESENT, PARTLY, LEAVE, ABSENT), CHOICES, strict=True))
 KINDS = ACTIVITY_WORDS
@@ -131,7 +131,8 @@ def _with_one_header_line(cells: Cells) -> Cells:
 
 
 def _event(reader: ListReader, place: int, year: int) -> Event:
-    heading, row = " ".join(reader.header.texts[place].split()), reader.header.row + (place + 1) * FURTHER_CELL
+    heading = " ".join(reader.header.texts[place].split()) or reader.header.word_at(place)
+    row = reader.header.row + (place + 1) * FURTHER_CELL
     typed = reader.answers.get(f"cell:{row}:day", "")
     reader.findings.lines[row] = Line(row, {"day": typed})
     undated_heading = _UNCLEAR_DAY.sub(" ", _DAY.sub(" ", heading))
@@ -148,7 +149,7 @@ def _event(reader: ListReader, place: int, year: int) -> Event:
 def _complete(reader: ListReader, *, year: int, events: dict[tuple[str, int], Event]) -> None:
     """A column with marks, or headed by a day or a kind, is an event. Sheets share the events that they head alike."""
     columns: dict[int, Event] = {}
-    legend, left_out = legend_in(" ".join([*reader.body.above, *reader.body.notes])), []
+    legend = legend_in(" ".join([*reader.body.above, *reader.body.notes]))
     headings = ["".join(text.split()) for text in reader.header.texts]
     for place, word in enumerate(reader.header.words):
         is_free = word in reader.unknown and plain_word(word) not in FIELDS
@@ -156,13 +157,8 @@ def _complete(reader: ListReader, *, year: int, events: dict[tuple[str, int], Ev
             key = headings[place], headings[:place].count(headings[place])
             event = events.setdefault(key, _event(reader, place, year))
             has_marks = not is_free or any(text in legend or _entry(text) for text in reader.unknown[word])
-            if reader.answers.get(f"cell:{event.row}:day") == NO_EVENT:
-                left_out.append(word)
-            elif event.first or event.kind or has_marks:
+            if event.first or event.kind or has_marks:
                 columns[place] = event
-    for word in left_out:
-        reader.unknown.pop(word, None)
-        reader.fields[word] = ""
     for place in columns:
         reader.unknown.pop(reader.header.words[place], None)
         reader.fields[reader.header.words[place]] = "marks"

@@ -18,7 +18,7 @@ from evaluation.base.roster.models import Congress
 from evaluation.base.roster.seats.holding import seats_of
 from evaluation.base.table_reader.cells import squeezed
 from evaluation.base.table_reader.records import Comparison, Reading, Record
-from evaluation.work.duty.attendance.grid import NO_EVENT, Event, GridCell
+from evaluation.work.duty.attendance.grid import Event, GridCell
 from evaluation.work.duty.attendance.near_days import OTHER, days_near, is_same, span_of_activity
 from evaluation.work.duty.attendance.seating import in_office
 from evaluation.work.duty.attendance.text import Mark
@@ -121,9 +121,7 @@ class GridCheck:
         return is_same(self.findings, f"value:near:{activity.pk} {column.event.heading}"[:70] + ":", reason)
 
     def _refuse(self, event: Event, reason: str) -> None:
-        self.findings.error(
-            "refused", event.row, event.heading, reason=reason, field="day", for_column=1, suggested=NO_EVENT
-        )
+        self.findings.error("refused", event.row, event.heading, reason=reason, field="day", for_column=1)
 
     def _ask(self, question: str, event: Event, reason: str, choices: list[str]) -> str | None:
         if (answer := self.findings.answers.get(question)) in choices:

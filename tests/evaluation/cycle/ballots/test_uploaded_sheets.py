@@ -122,7 +122,7 @@ def test_all_faults_are_shown_at_once_and_settled_in_the_preview(clerk, scored):
 
 def test_a_column_counts_only_if_it_is_on_the_ballot_or_confirmed(clerk, scored):
     page = preview(clerk, scored, [["票号", "对象", "打分情况", "加分"], *([*row, 5] for row in hall(90, 70, 12)[1:])])
-    assert [question.key for question in page.context["page"].column_questions] == ["column:打分情况", "column:加分"]
+    assert page.context["page"].as_read.unrecognised == ["打分情况", "加分"]
     page = answered(clerk, page, {"column:打分情况": "履职", "column:加分": ""})
     assert save(clerk, scored, filled(clerk, page), 12) == ["90.00", "70.00"]
 

@@ -32,6 +32,7 @@ from tests.evaluation.outcomes.points.office import adopt, confirm, keep_points,
 from tests.factories import make_assessment, make_plan
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
+from tests.previews import rows_shown
 
 HEAD = ("姓名", "日期", "项目", "说明")
 
@@ -57,7 +58,7 @@ def test_every_title_of_a_table_is_found_as_a_cell_gives_it():
 def test_an_unmatched_word_is_not_shown_as_an_item_and_is_asked_once(office, rows, corrections):
     client, preview = ledger(office, *[(f"2025-03-0{day + 1}", "献爱心", "") for day in range(rows)])
     page = client.get(preview).context["page"]
-    assert {dict(cells)["项目"] for _row, cells in page.rows} == {"—"}
+    assert {row["项目"] for row in rows_shown(page)} == {""}
     assert (len(page.value_questions), len(page.errors)) == (1, corrections)
 
 

@@ -35,6 +35,7 @@ from tests.evaluation.work.suggestion.test_promises import (
 )
 from tests.factories import make_department, make_station
 from tests.people import sign_in
+from tests.previews import rows_shown
 from tests.tables import workbook
 
 
@@ -62,7 +63,7 @@ def test_replies_come_in_by_number_and_are_tried_once_for_a_preview(people, road
     (question,) = client.get(preview).context["page"].value_questions
     assert len(checks) == 1
     page = client.post(preview, {question.key: "2026"}, follow=True).context["page"]
-    assert dict(page.rows[0][1])["标题"] == f"{suggestion.number} {suggestion.title}"
+    assert rows_shown(page)[0]["标题"] == f"{suggestion.number} {suggestion.title}"
     client.post(preview, {"confirm": page.digest})
     assert suggestion.replies.get().text == "已办。"
     rate(suggestion=suggestion, by=people.deputy, **GOOD)

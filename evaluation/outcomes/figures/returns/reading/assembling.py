@@ -12,7 +12,9 @@ from documents.characters import one_line, printable
 from documents.forms.fields import LONGEST_REASON
 from evaluation.base.table_reader.cells import DASHES, NOTHING, squeezed
 from evaluation.base.table_reader.days import year_in
+from evaluation.base.table_reader.excerpts import guess_excerpt
 from evaluation.base.table_reader.findings import Finding, Findings, Severity
+from evaluation.base.table_reader.headers import chosen_fields
 from evaluation.base.table_reader.rows import SHEET
 from evaluation.base.table_reader.sheets import Sheet
 from evaluation.cycle.result.sheets.questions import LEFT_OUT, ask, faulty_rows
@@ -58,8 +60,9 @@ def read_returns(
     """With no `offices`, any office may send; with no `year`, any year is right."""
     findings = Findings()
     findings.answers = dict(answers)
-    parts, tables = Parts(offices), Tables(offices, findings, year)
+    parts, tables = Parts(offices, chosen_fields(answers)), Tables(offices, findings, year)
     _read_sheets(sheets, parts, tables, findings)
+    _offer_columns(sheets, parts, findings)
     _complete(parts.all, offices, file_name)
     rows = [*tables.rows, *(row for part in parts.all for row in _labelled(part, findings))]
     grouped: dict[_Key, list[Row]] = defaultdict(list)
@@ -89,6 +92,12 @@ def read_returns(
         elif owner in returns:
             returns[owner].findings.append(finding)
     return _without_empty(ReadFile(findings, list(returns.values()), general))
+
+
+def _offer_columns(sheets: Sequence[Sheet], parts: Parts, findings: Findings) -> None:
+    """If nothing was read, keep the likeliest table, so that somebody can name its columns in the preview."""
+    if not findings.excerpts and not any(part.labels or part.format for part in parts.all):
+        findings.excerpts += guess_excerpt(sheets, chosen_fields(findings.answers))
 
 
 def _no_figures() -> str:

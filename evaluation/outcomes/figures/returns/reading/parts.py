@@ -2,9 +2,10 @@
 
 import re
 import unicodedata
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from itertools import takewhile
 
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -15,7 +16,7 @@ from evaluation.base.table_reader.findings import Findings
 from evaluation.base.table_reader.headers import plain_word
 from evaluation.base.table_reader.layouts import Column, Layout
 from evaluation.base.table_reader.lines import NOTE_WORDS
-from evaluation.base.table_reader.names import looks_like_name, names_in
+from evaluation.base.table_reader.names import has_form_of_name, is_bare_number, looks_like_name, names_in
 from evaluation.base.table_reader.rows import SHEET
 from evaluation.base.table_reader.sheets import Cells
 from evaluation.cycle.result.sheets.grade_order import GRADE
@@ -73,27 +74,47 @@ def _column_for(word: str, among: Sequence[Column]) -> Column | None:
     return next((each for each in among if word in each.words or (each.like and re.search(each.like, word))), None)
 
 
-def _layout_of(line: Sequence[object]) -> Layout | None:
-    """Of the table whose header this line is, if it is one."""
+def _layout_of(line: Sequence[object], chosen: Mapping[str, str]) -> Layout | None:
+    """Return the layout of the table whose header this line is, if it is one. `chosen`: word of a column → field."""
     if any(columns.read_figure(cell) is not None for cell in line if cell != ""):
         return None
     words = {word for cell in line if (word := plain_word(cell))} - {*columns.DELIVERY.choices}
     if len(words) <= 1 or any(re.search(":.", squeezed(cell)) for cell in line[:1]):
         return None
+    if "name" in map(chosen.get, words):
+        return columns.NAMED_LIST
+    chosen_figures = sum(chosen.get(word) in {column.field for column in _FIGURES} for word in words)
+    words -= chosen.keys()
     grades = sum(bool(GRADE.fullmatch(word)) for word in words)
     known = [column for word in words if (column := _column_for(word, columns.NAMED_LIST.columns))]
     if words & {*columns.NAME.words} or (columns.NAME in known and len(known) + grades > 2):  # noqa: PLR2004 - 代表 may be a post
         return columns.NAMED_LIST
     figures = sum(_column_for(word, _FIGURES) is not None for word in words)
     has_office = any(_OFFICE_LABEL.search(word) or word in columns.LEVEL.words for word in words)
-    return columns.FIGURES_LIST if figures + has_office + (grades > 1) > 1 else None
+    return columns.FIGURES_LIST if chosen_figures or figures + has_office + (grades > 1) > 1 else None
+
+
+def _with_counts_headed(cells: Cells, chosen: Mapping[str, str]) -> Cells:
+    """Head a column such as 述职代表（人） as a count, 述职代表数, if it holds bare numbers and no name."""
+    headed = list(cells)
+    for number, line in enumerate(cells):
+        if _layout_of(line, chosen) is not columns.NAMED_LIST:
+            continue
+        rows = list(takewhile(lambda below: not _layout_of(below, chosen), cells[number + 1 :]))
+        for place, word in enumerate(map(plain_word, line)):
+            if word in chosen or "姓名" in word or not _column_for(word, [columns.NAME]):
+                continue
+            filled = [row[place] for row in rows if place < len(row) and len(_texts(row)) > 1 and row[place] != ""]
+            if any(map(is_bare_number, filled)) and not any(map(has_form_of_name, map(text_of, filled))):
+                headed[number] = [*headed[number][:place], f"{word}数", *headed[number][place + 1 :]]
+    return headed
 
 
 class Parts:
-    """Walks the sheets of one file in their order."""
+    """Walks the sheets of one file in their order. `chosen` is what somebody said that its columns mean."""
 
-    def __init__(self, offices: Offices) -> None:
-        self._offices = offices
+    def __init__(self, offices: Offices, chosen: Mapping[str, str]) -> None:
+        self._offices, self._chosen = offices, chosen
         self.all: list[Part] = []
         self.sentences: list[tuple[int, str]] = []  # (row, text): figures in running text are not read
         self.with_figures: dict[int, str] = {}  # row → text, of the lines that should be rows of a table
@@ -105,8 +126,8 @@ class Parts:
         blocks: list[Block] = []
         above: Cells = []
         last_header, is_closed = -1, False
-        for number, line in enumerate(cells, 1):
-            if layout := _layout_of(line):
+        for number, line in enumerate(_with_counts_headed(cells, self._chosen), 1):
+            if layout := _layout_of(line, self._chosen):
                 if number != last_header + 1:
                     blocks.append(Block(layout, [[] for _line in range(number - 1)] if blocks else above, {}))
                 elif layout is columns.NAMED_LIST:

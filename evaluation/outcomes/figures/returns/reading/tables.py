@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from evaluation.base.table_reader.cells import DASHES, NONE_WORDS, NOTHING, read_level, squeezed, text_of
+from evaluation.base.table_reader.days import read_date
 from evaluation.base.table_reader.findings import Finding, Findings, Severity
 from evaluation.base.table_reader.headers import plain_word
 from evaluation.base.table_reader.layouts import Layout
@@ -89,10 +90,42 @@ class Tables:
             year = block.parts[min(block.parts)].year or self._year or ""
             header = replace(listed.header, first_row=first_row + listed.header.first_row, title=str(year))
             findings.sheet_names[header.first_row] = sheet.name
-            self._read_list(
-                replace(listed, header=header), block, sheet if header.first_row == first_row else Sheet("", [])
-            )
+            own_sheet = sheet if header.first_row == first_row else Sheet("", [])
+            self._read_list(replace(listed, header=header), block, own_sheet)
+            self._restore_excerpt(block, own_sheet.cells[header.line] if own_sheet.cells else [])
         return len(lists)
+
+    def _restore_excerpt(self, block: Block, headings: Sequence[object]) -> None:
+        """Give the excerpt of the list that was just read the file's own headings, and take the column `LINE` out.
+
+        A table of our own blank needs no excerpt, unless it has a column that is unclear or was changed.
+        """
+        excerpt, findings = self._findings.excerpts.pop(), self._findings
+        written = dict(enumerate(map(text_of, headings)))
+        own = tuple(
+            replace(
+                column,
+                heading=written.get(column.place) or column.heading,
+                field=VOTES if column.field and column.field not in block.layout.by_key else column.field,
+            )
+            for column in excerpt.columns
+            if block.layout is columns.NAMED_LIST or column.field != "name"
+        )
+        is_doubtful = any(column.field is None or f"column:{column.key}" in findings.answers for column in own)
+        if is_doubtful or not any(part.format for part in block.parts.values()):
+            findings.excerpts.append(replace(excerpt, columns=own))
+
+    def _ask_for_days(self, since: int, records: Sequence[Record], year: str) -> None:
+        """Ask which day a number such as 1.2 stands for. The preview of returns has no cells to correct."""
+        findings, by_row = self._findings, {record.row: record for record in records}
+        for unclear in [finding for finding in findings.all[since:] if finding.code == "day_unclear"]:
+            findings.all.remove(unclear)
+            number = str(unclear.facts["value"])
+            choices = [f"{number.replace('.', '月')}{nought}日" for nought in ("", "0")]
+            reason = _("Excel drops a last nought. Which day is “%s”?") % number
+            topic, at = f"{unclear.row}_{number}", (unclear.row, unclear.column)
+            if (day := ask(findings, "day", topic, choices, at=at, reason=reason)) and unclear.row in by_row:
+                by_row[unclear.row].values[str(unclear.facts["field"])] = read_date(f"{year}年{day}")
 
     def _read_list(self, listed: SheetList, block: Block, sheet: Sheet) -> None:
         """`sheet` has the merged cells; it is empty for a list that stands beside another."""
@@ -100,6 +133,7 @@ class Tables:
         before, skipped = len(findings.all), len(findings.skipped)
         roles = self._roles(listed, layout, has_our_layout=any(part.format for part in block.parts.values()))
         records = read_columns(listed, roles, layout, count_column, findings)
+        self._ask_for_days(before, records, header.title)
         details = {field_at(place) for place, role in roles.items() if role in _DETAILS}
         findings.all[before:] = [_lenient(finding, details) for finding in findings.all[before:]]
         grades = {roles[place]: place for place in counted_places(roles, layout)}
@@ -182,29 +216,21 @@ class Tables:
         """What each column holds, by its place."""
         findings, header = self._findings, listed.header
         roles = roles_in(listed, layout, UNKNOWN, findings, beside=layout)
-        self._find_raised(listed, roles)
+        opinions = [place for place, role in roles.items() if role == "other" and "意见" in header.word_at(place)]
         roles = {place: PASSED if role == "other" else role for place, role in roles.items()}
         places = {role: place for place, role in roles.items()}
-        for place, word in enumerate(header.words):
-            is_ours = has_our_layout and places.get("present", places.get("unnamed", place)) < place < places.get(
-                "abstained", 0
-            )
-            if word and (is_ours or findings.answers.get(f"column:{plain_word(word)}") == VOTES):
-                roles[place] = text_of(header.texts[place]) if is_ours else word
-            elif "office" not in places and self._holds_offices(listed, place):
-                roles[place] = "office"
-            elif "level" not in places and re.search("类别|身份", word) and _holds_levels(listed, place):
-                roles[place] = "level"
+        roles |= self._roles_beyond_headings(listed, places, has_our_layout=has_our_layout)
         counted = counted_places(roles, layout)
         usual = [place for place in counted if GRADE.fullmatch(roles[place])]
         has_grades = (
-            (has_our_layout and "abstained" in places)
+            VOTES in (findings.answers.get(f"column:{plain_word(word)}") for word in header.words)
+            or (has_our_layout and "abstained" in places)
             or bool(usual)
             or (layout is columns.NAMED_LIST and len(counted) > 1)
         )
         for place, role in roles.items():
             if not has_grades and (place in counted or role == UNCLEAR):
-                roles[place] = self._figure_meant(listed, place, layout, roles.values())
+                roles[place] = self._role_of_figures(listed, place, layout)
             elif place in counted and [roles[other] for other in counted].count(role) > 1:
                 reason = _("Each grade must have one column, and the best grade must come first.")
                 findings.error("refused", header.row, header.word_at(place), reason=reason)
@@ -212,27 +238,34 @@ class Tables:
         if has_grades and not has_our_layout and len(usual) < len(counted):
             grades = "、".join(roles[place] for place in counted)
             findings.warn("refused", header.row, reason=_("Read as grades, best first: %s") % grades)
+        if self._offices.levels and columns.SOLVED.field in places and columns.RAISED.field not in places:
+            roles |= dict.fromkeys(opinions, UNCLEAR)  # beside solved problems, they may be those that were raised
         return roles
 
-    def _find_raised(self, listed: SheetList, roles: dict[int, str]) -> None:
-        """Beside solved problems, a column of opinions may hold those that were raised."""
-        raised, header = columns.RAISED, listed.header
-        for place, role in roles.items() if self._offices.levels and columns.SOLVED.field in roles.values() else ():
-            if role == "other" and "意见" in (word := header.word_at(place)) and raised.field not in roles.values():
-                reason = _("The column “%s” is not recognised. Which figure does it hold?") % word
-                choices = [raised.words[0], "不导入"]
-                if ask(self._findings, "figure", word, choices, at=(header.row, word), reason=reason) == choices[0]:
-                    roles[place] = raised.field
+    def _roles_beyond_headings(
+        self, listed: SheetList, places: Mapping[str, int], *, has_our_layout: bool
+    ) -> dict[int, str]:
+        """Return the roles that follow from an answer, from a place in our blank, or from the cells of a column."""
+        header, roles = listed.header, {}
+        for place, word in enumerate(header.words):
+            first = places.get("present", places.get("unnamed", place))
+            is_ours = has_our_layout and first < place < places.get("abstained", 0)
+            answer = self._findings.answers.get(f"column:{plain_word(word)}")
+            if word and (answer == VOTES or (is_ours and answer is None)):
+                roles[place] = text_of(header.texts[place]) if is_ours else word
+            elif answer is not None:
+                continue
+            elif "office" not in places and self._holds_offices(listed, place):
+                roles[place] = "office"
+            elif "level" not in places and re.search("类别|身份", word) and _holds_levels(listed, place):
+                roles[place] = "level"
+        return roles
 
-    def _figure_meant(self, listed: SheetList, place: int, layout: Layout, taken: Collection[str]) -> str:
-        """Ask which of the return's figures a column holds that is not recognised."""
+    def _role_of_figures(self, listed: SheetList, place: int, layout: Layout) -> str:
+        """Return the role of an unrecognised column of numbers. In a table of totals, somebody must name it."""
         row, word = listed.header.row, listed.header.word_at(place)
         if word and layout is columns.FIGURES_LIST and self._offices.levels:
-            figures = (*columns.OFFICE_FIGURES, *columns.LEVEL_FIGURES)
-            choices = {column.words[0]: column.field for column in figures if column.field not in taken}
-            reason = _("The column “%s” is not recognised. Which figure does it hold?") % word
-            answer = ask(self._findings, "figure", word, [*choices, "不导入"], at=(row, word), reason=reason)
-            return choices.get(answer or "", PASSED)
+            return UNCLEAR
         self._findings.warn("column_unread", row, word, word=word)
         return PASSED
 

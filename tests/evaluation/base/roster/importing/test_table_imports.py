@@ -33,10 +33,8 @@ def test_a_sign_is_asked_once_and_the_import_is_undone(people, signed_in):
     text = "签到表\n姓名,考勤,天气\n唐小溪,√,晴\n苏映荷,△,\n温向阳,△,\n阿依古丽,×,\n合计,4人,"
     preview = upload(browser, address, "table", text)
     page = browser.get(preview).context["page"]
-    assert [question.key for question in (*page.value_questions, *page.column_questions)] == [
-        "value:presence:△",
-        "column:天气",
-    ]
+    assert [question.key for question in page.value_questions] == ["value:presence:△"]
+    assert page.as_read.unrecognised == ["天气"]
     assert [place for place, _text, _why in page.account.skipped] == [1, 7]
     assert signed_in(people.deputy).get(preview).status_code == 404
     answers = {"value:presence:△": "请假", "column:天气": "", "cell:6:name": "阿依古丽·买买提"}

@@ -10,6 +10,7 @@ from evaluation.base.roster.presenters.table_import import ImportPage, reading_d
 from evaluation.base.table_reader.records import read_records
 from evaluation.base.table_reader.remarks import Remark, remark_of
 from tests.evaluation.base.roster.parsing.test_office_tables import roster, rows
+from tests.previews import rows_shown
 from tests.table_habits import delimited, opened_here, xlsx
 from workflows.management.commands.read_table import layout_of
 
@@ -44,7 +45,7 @@ def test_an_unclear_speech_is_answered_and_shown():
     data = xlsx(rows("姓名|考勤|发言;柳承安|出席|书面;石晚晴|出席|待定"))
     answers = {"value:spoke:书面": "是", "cell:3:spoke": "否"}
     page = ImportPage(read_records(data, layout_of("attendance"), answers), answers, {})
-    assert ([dict(cells)["发言"] for _row, cells in page.rows], page.errors) == (["是", "否"], [])
+    assert ([row["发言"] for row in rows_shown(page)], page.errors) == (["是", "否"], [])
 
 
 OPINION = "柳承安|走访|2026.11.5"

@@ -91,7 +91,8 @@ def test_what_cannot_be_read_is_a_fault_with_its_place(column: int, value: str, 
     person: list[object] = [1, "唐小溪", "女", "一组", "第2选区", "镇人大代表", None, "13900000002", None]
     person[column] = value
     (error,) = roster(person).errors
-    assert (error.code, error.row, error.column, error.facts["value"]) == ("unreadable", 3, place, value)
+    code = "number_for_name" if value == "12" else "unreadable"
+    assert (error.code, error.row, error.column, error.facts["value"]) == (code, 3, place, value)
 
 
 def test_a_line_without_a_name_is_a_fault_and_a_form_line_is_not() -> None:

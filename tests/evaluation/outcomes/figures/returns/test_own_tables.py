@@ -10,15 +10,23 @@ from evaluation.outcomes.figures.returns.contents import LevelFigures
 from evaluation.outcomes.figures.returns.forms import TypedForm
 from tests.evaluation.outcomes.figures.returns.own_sheet import days_ago, preview, save
 from tests.people import sign_in
+from tests.previews import choice, meanings_shown, rows_shown
 from tests.table_habits import xlsx
 
 pytestmark = pytest.mark.slow
-ANSWERS = {"层级": "区级", "梁文、谢芬": "是几名代表，分开计", "开了几次": "评议会场次"}
+ANSWERS = {"层级": "区级", "梁文、谢芬": "是几名代表，分开计"}
 
 
 def drop(browser, *lines):
     data = xlsx([[f"青禾镇{days_ago(0).year}年代表述职情况统计表"], *lines])
     return browser.post(reverse("returns_in"), {"returns": [SimpleUploadedFile("青禾.xlsx", data)]}, follow=True)
+
+
+def choose(browser, shown, **meanings):
+    """Choose what columns mean, by their headings, and return the preview that follows."""
+    (file,) = shown.context["page"].by_file
+    chosen = {key: field for heading, word in meanings.items() for key, field in choice(file, heading, word).items()}
+    return browser.post(reverse("returns_preview"), {"columns": shown.context["shown"], **chosen})
 
 
 def answer(browser, shown, answers):
@@ -98,6 +106,8 @@ def test_one_row_with_figures_and_names_is_read_whole_once_its_questions_are_ans
     browser = sign_in(people.superior)
     shown = drop(browser, headings, ["青禾镇", 6, 2, 1, 36, "梁文、谢芬"])
     assert shown.context["page"].to_save == 0
+    if "开了几次" in headings:
+        shown = choose(browser, shown, 开了几次="评议会场次")
     contents = answer(browser, shown, ANSWERS)
     assert (contents.meetings, contents.voters, contents.levels) == (1, 36, (LevelFigures("district", 6, 2),))
     assert [(row.name, row.level) for row in contents.named] == [("梁文", "district"), ("谢芬", "district")]
@@ -106,7 +116,7 @@ def test_one_row_with_figures_and_names_is_read_whole_once_its_questions_are_ans
 def test_the_clerk_may_leave_the_level_open_and_a_column_out(people):
     browser = sign_in(people.superior)
     shown = drop(browser, ["单位", "代表总数", "本年述职人数", "开了几次"], ["青禾镇", 6, 2, 1])
-    contents = answer(browser, shown, {"层级": "不分层级", "开了几次": "不导入"})
+    contents = answer(browser, choose(browser, shown, 开了几次="不导入"), {"层级": "不分层级"})
     assert (contents.meetings, contents.levels) == (None, (LevelFigures("", 6, 2),))
 
 
@@ -155,7 +165,57 @@ def test_one_deputys_level_is_kept_and_that_of_the_others_is_asked(people, headi
 def test_opinions_beside_solved_problems_may_be_those_that_were_raised(people):
     browser = sign_in(people.superior)
     shown = drop(browser, ["单位", "层级", "本年述职人数", "提出意见（条）", "已整改"], ["青禾镇", "区级", 2, 12, 9])
-    assert answer(browser, shown, {"提出意见": "提出问题数"}).problems_raised == 12
+    assert shown.context["page"].to_save == 0
+    shown = choose(browser, shown, **{"提出意见（条）": "提出问题数"})
+    assert answer(browser, shown, {}).problems_raised == 12
+
+
+def test_a_column_of_numbers_under_a_heading_for_names_is_how_many_reported(people):
+    browser = sign_in(people.superior)
+    headings = [
+        "单位",
+        "述职场次",
+        "参加选民（人）",
+        "区代表总数",
+        "述职代表（人）",
+        "满意票",
+        "不满意票",
+        "已整改（条）",
+    ]
+    shown = drop(browser, headings, ["青禾镇", 2, 60, 4, 3, 80, 1, 7])
+    (file,) = shown.context["page"].by_file
+    assert (file.errors, meanings_shown(file)["述职代表（人）"]) == ([], "本年述职人数")
+    assert rows_shown(file) == [dict(zip(headings, ["青禾镇", "2", "60", "4", "3", "80", "1", "7"], strict=True))]
+    contents = answer(browser, shown, {"层级": "区级"})
+    assert (contents.meetings, contents.voters, contents.levels) == (2, 60, (LevelFigures("district", 4, 3),))
+    assert (contents.named, contents.unnamed[0].votes) == ((), (("满意", 80), ("不满意", 1)))
+
+
+def test_a_changed_meaning_is_seen_before_the_return_is_saved(people):
+    browser = sign_in(people.superior)
+    shown = drop(browser, ["单位", "层级", "姓名", "代表总数", "评议会场次"], ["青禾镇", "区级", 3, 6, 1])
+    shown = choose(browser, shown, 姓名="本年述职人数")
+    assert shown.context["page"].to_save == 1
+    shown = save(browser, shown, **choice(shown.context["page"].by_file[0], "评议会场次", "不导入"))
+    assert not OfficeReturn.objects.exists()
+    contents = answer(browser, shown, {})
+    assert (contents.meetings, contents.levels) == (None, (LevelFigures("district", 6, 3),))
+
+
+def test_a_return_without_any_known_heading_is_read_once_its_columns_are_named(people):
+    browser = sign_in(people.superior)
+    shown = drop(browser, ["开了几次", "来了多少"], [2, 60])
+    contents = answer(browser, choose(browser, shown, 开了几次="评议会场次", 来了多少="参加选民人次"), {})
+    assert (contents.meetings, contents.voters) == (2, 60)
+
+
+def test_a_day_that_may_have_lost_its_nought_is_asked_about(people):
+    browser = sign_in(people.superior)
+    shown = drop(browser, ["姓名", "层级", "述职日期", "满意", "不满意"], ["梁文", "区级", 1.2, 30, 1])
+    (question,) = shown.context["page"].questions
+    assert list(dict(question.choices)) == ["1月2日", "1月20日"]
+    (named,) = answer(browser, shown, {"1.2": "1月20日"}).named
+    assert (named.day.month, named.day.day) == (1, 20)
 
 
 @pytest.mark.parametrize(

@@ -212,7 +212,8 @@ def test_a_document_is_an_error_where_its_office_has_no_return():
 
 
 def test_a_bare_number_is_never_saved_as_a_deputy():
-    headings = ["单位", "述职代表（人）", "参评选民（人次）", "满意票", "基本满意票", "不满意票"]
+    headings = ["单位", "姓名", "参评选民（人次）", "满意票", "基本满意票", "不满意票"]
     batch = batch_of(xlsx([["2026年代表述职评议情况汇总表"], headings, [QINGHE, 3, 92, 80, 11, 1]]))
     assert good(batch) == {}
+    assert [row.name for read in batch.readings[0].returns for row in read.contents.named] == []
     assert any("“3”" in text for text in errors(batch))

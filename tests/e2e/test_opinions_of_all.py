@@ -96,7 +96,7 @@ def test_the_same_words_pasted_into_a_blank_row_are_another_opinion(deputies, pe
 def test_25_opinions_from_a_survey_are_passed_on_in_35_keys_and_clicks(deputies, people, desk, phone, tmp_path):
     plan, export = deputies[0].plan, tmp_path / "答卷.xlsx"
     whom = cycle((*NAMES, "不针对某位代表", "┋".join(NAMES[:2])))
-    export.write_bytes(wenjuanxing(list(zip(whom, TEXTS[::2][:25], cycle(("东岭村", "西河村", "(空)"))))))
+    export.write_bytes(wenjuanxing(list(zip(whom, TEXTS[:25], cycle(("东岭村", "西河村", "(空)"))))))
     clerk = desk(people.insider, first_visit=True)
     effort, page = Effort(clerk), clerk.page
     clerk.opens(reverse("import_opinions"))

@@ -37,12 +37,12 @@ class Proposer:
             return Nature.PUBLIC
         return Nature.PROBLEM if matter or names_problem else Nature.OTHER
 
-    def topic_of(self, words: str, nature: Nature) -> str:
+    def topic_of(self, words: str, nature: Nature, *, has_subject: bool = True) -> str:
         """Return the topic for these words as this kind, or nothing if there is none or it contradicts the kind."""
         listed = self.topics.topic_of(words)
         if listed is None or (listed.is_praise != (nature == Nature.PRAISE) and nature != Nature.OTHER):
             return ""
         if own_titles := self._own_titles.get(listed):
             return own_titles.most_common(1)[0][0]
-        fitting = listed.without_problem() if nature == Nature.OTHER else listed
+        fitting = listed.without_problem() if nature == Nature.OTHER and has_subject else listed
         return fitting.title if fitting else ""

@@ -142,16 +142,14 @@ class OpinionSheetRow(SheetRow):
 
     def _prepare_sorting(self, raised: Raised, text: str) -> None:
         """Fill in the kind and the topic, as they were stated or else as they are proposed."""
-        nature = raised.nature
+        nature, has_subject = raised.nature, raised.assessment_id != NO_SUBJECT
         self.initial.update(nature=nature if nature in DECIDED else "", topic=raised.topic or raised.title)
         if raised.state == WAITING and _lacks_kind(raised):
-            nature = self.sheet.proposer.nature_of(
-                text, has_subject=raised.assessment_id != NO_SUBJECT, names_problem=raised.is_problem
-            )
+            nature = self.sheet.proposer.nature_of(text, has_subject=has_subject, names_problem=raised.is_problem)
             self.initial["nature"] = proposed(nature.value)
         self.proposes_topic = lacks_topic(raised) and (raised.state == WAITING or self.sheet.proposes_for_all)
         if self.proposes_topic:
-            self.initial["topic"] = proposed(self.sheet.proposer.topic_of(text, nature))
+            self.initial["topic"] = proposed(self.sheet.proposer.topic_of(text, nature, has_subject=has_subject))
 
     def _note(self, about: Subjects, origin: Origin, text: str) -> None:
         """Put under the row its marks while it waits, its masked form, and the voter's own words if it has others."""

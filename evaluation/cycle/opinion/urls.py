@@ -1,7 +1,7 @@
 from django.urls import path
 
-from evaluation.cycle.opinion.survey.views import opinion_survey
 from evaluation.cycle.opinion.views import opinions, posters, topics
+from evaluation.cycle.opinion.views.survey import opinion_survey
 
 urlpatterns = [
     path("opinions/", opinions.list_opinions, name="list_opinions"),

@@ -16,8 +16,8 @@ from evaluation.base.roster.presenters.table_import import reading_data
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import read_records
 from evaluation.base.table_reader.sheets import UnreadableFile
+from evaluation.cycle.opinion.read_table import read_with_topics
 from evaluation.cycle.opinion.sheets.columns import OPINIONS
-from evaluation.cycle.opinion.sheets.topics import read_with_topics
 from evaluation.outcomes.appraisal import schemes
 from evaluation.outcomes.appraisal.sheets.columns import EARLIER_RESULTS, ratings_layout
 from evaluation.outcomes.figures.returns.reading.files import Batch, unpacked

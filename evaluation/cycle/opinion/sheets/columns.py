@@ -19,6 +19,7 @@ PROBLEMS = (
     r"(?:问题[和与及或]?|批评|主要|工作|具体|改进)?建议"
 )
 PRAISE = r"肯定|表扬|(?:主要)?(?:成绩|优点)$"
+NO_DEPUTY, NO_SUBJECT = "不针对某位代表", "不针对某个评议对象"  # in the place of a name
 _UNTICKED = frozenset({"", "□", "☐", *NOTHING})  # such a cell is no 否
 CHANNELS = {
     "走访": Channel.VISIT,

@@ -24,9 +24,8 @@ from evaluation.cycle.opinion.actions.importing import count_of, errors_in, home
 from evaluation.cycle.opinion.checks import open_channels
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import is_cited, reviewed_by
-from evaluation.cycle.opinion.sheets.columns import OPINIONS, channel_words, rows_of
+from evaluation.cycle.opinion.sheets.columns import NO_DEPUTY, NO_SUBJECT, OPINIONS, channel_words, rows_of
 from evaluation.cycle.opinion.states import OpinionState
-from evaluation.cycle.opinion.survey.questionnaire import NO_DEPUTY, NO_SUBJECT
 from evaluation.cycle.opinion.transitions import IMPORT
 from evaluation.cycle.plan.actions.common import lock_assessments
 from evaluation.cycle.plan.models import Assessment, Plan

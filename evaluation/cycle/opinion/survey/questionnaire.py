@@ -3,8 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-NO_DEPUTY = "不针对某位代表"
-NO_SUBJECT = "不针对某个评议对象"
+from evaluation.cycle.opinion.sheets.columns import NO_DEPUTY, NO_SUBJECT
 
 
 class Tool(NamedTuple):

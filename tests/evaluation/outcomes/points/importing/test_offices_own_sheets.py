@@ -29,6 +29,7 @@ from evaluation.work.duty.queries import start_of
 from tests.evaluation.outcomes.points.importing.files import open_questions
 from tests.evaluation.outcomes.points.office import adopt, confirm, points
 from tests.people import make_deputy, sign_in
+from tests.previews import choice
 from tests.tables import workbook
 
 DOCTOR, FARMER = "张伟（县医院院长）", "张伟（石桥村主任）"
@@ -273,6 +274,6 @@ def test_neither_the_day_a_grid_was_drawn_up_nor_its_other_columns_become_an_act
     rows = [("制表日期：2026年1月5日",), ("姓名", "5月1日视察", "联络员", "是否驻会"), ("唐小溪", "√", "何清", "是")]
     preview = upload(clerk, "import_attendance_grid", {"考勤": rows})
     (error,) = clerk.get(preview).context["page"].errors
-    clerk.post(preview, {"answer": f"{error.key}={error.suggested[0]}"})
+    clerk.post(preview, choice(clerk.get(preview).context["page"], error.column, "不导入"))
     confirm(clerk, preview)
     assert Activity.objects.get().begins_at == start_of(date(2025, 5, 1))

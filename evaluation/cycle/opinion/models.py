@@ -19,7 +19,7 @@ class CollectionClosing(Closing):
 class OpinionTopic(models.Model):
     """A group of similar opinions about one deputy, with the title under which they were passed on.
 
-    It is one row of the summary table (征求意见汇总表). `topics/grouping.py` says when a group is formed.
+    It is one row of the summary table (征求意见汇总表). `result/raised/grouping.py` says when a group is formed.
     """
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="topics")

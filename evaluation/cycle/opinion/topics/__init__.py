@@ -1,1 +1,1 @@
-"""Proposes a topic and a kind for an opinion, and groups opinions by their topic. Start with `proposals.py`."""
+"""Proposes a topic and a kind for an opinion from its keywords. Start with `proposals.py`."""

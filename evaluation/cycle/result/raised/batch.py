@@ -8,10 +8,10 @@ from evaluation.base.roster.models import Membership
 from evaluation.cycle.opinion.actions.arranging import Placing
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import built_on, handler, released
-from evaluation.cycle.opinion.topics.grouping import regrouping
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.result.models import Handover
 from evaluation.cycle.result.raised.gathering import Origin, RaisedState
+from evaluation.cycle.result.raised.grouping import regrouping
 from evaluation.cycle.result.raised.settling import Settlement, arrange, placing_of, release, settle
 
 

@@ -170,21 +170,22 @@ class SummaryLine(NamedTuple):
     words: str
     times: int
     wordings: list[str]
+    is_public: bool = False
 
 
 def summaries_with_wordings(assessments: Collection[Assessment]) -> dict[Assessment, list[SummaryLine]]:
     """`summaries`, each group with those of its opinions that were released with their wording. One query."""
     rows = released().filter(assessment__in=assessments)
     rows = rows.order_by(F("topic__order").asc(nulls_last=True), "topic_id", "pk")
-    columns = "assessment", "topic", "topic__title", "text", "shows_wording"
-    members: dict[tuple[int, int, str], list[str]] = defaultdict(list)
+    columns = "assessment", "topic", "topic__title", "text", "shows_wording", "is_public"
+    members: dict[tuple[int, int, str, bool], list[str]] = defaultdict(list)
     first: dict[tuple[int, str], str] = {}
-    for about, topic, title, text, is_shown in rows.values_list(*columns):
+    for about, topic, title, text, is_shown, is_public in rows.values_list(*columns):
         words = title if topic else first.setdefault((about, bare(text)), text)
-        members[about, topic, words].append(text if topic and is_shown else "")
+        members[about, topic, words, is_public].append(text if topic and is_shown else "")
     lines: dict[int, list[SummaryLine]] = defaultdict(list)
-    for (about, _line, words), texts in members.items():
-        lines[about].append(SummaryLine(words, len(texts), _besides(words, texts)))
+    for (about, _line, words, is_public), texts in members.items():
+        lines[about].append(SummaryLine(words, len(texts), _besides(words, texts), is_public))
     return {assessment: lines[assessment.pk] for assessment in assessments}
 
 

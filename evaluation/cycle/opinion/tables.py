@@ -14,6 +14,7 @@ from evaluation.base.core.tables import Column, NumberColumn, Table
 from evaluation.base.core.wording import join_words
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import in_raw_words
+from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.plan.presenters.subject_column import SubjectColumn
 from evaluation.cycle.plan.subjects import subject_columns, subject_search
 
@@ -73,30 +74,31 @@ class OpinionsTable(Table):
         return join_words(record.tags)
 
 
-def _with_wordings(words: str, wordings: Sequence[Sequence[str]]) -> str:
-    """`wordings`: the rest of a row, which is empty or holds one list."""
-    if not any(wordings):
-        return words
-    items = format_html_join("", "<li>{}</li>", ([wording] for wording in wordings[0]))
-    return format_html("<div><b>{}</b><ul>{}</ul></div>", words, items)
+def _with_wordings(words: str, wordings: Sequence[str] = (), is_public: bool = False) -> str:  # noqa: FBT001, FBT002 - the rest of a row
+    """Return the cell of a line's words. A public matter is marked, because it is not the deputy's to mend."""
+    mark = format_html(' <span class="state">{}</span>', Nature.PUBLIC.label) if is_public else ""
+    if not wordings:
+        return format_html("<span>{}{}</span>", words, mark) if mark else words
+    items = format_html_join("", "<li>{}</li>", ([wording] for wording in wordings))
+    return format_html("<div><b>{}</b>{}<ul>{}</ul></div>", words, mark, items)
 
 
 class SummaryTable(Table):
-    """What was said of one deputy (征求意见汇总表); rows are (words, times), and perhaps the wordings under a title."""
+    """What was said of one deputy (征求意见汇总表); a row is a `SummaryLine`, or its words and times."""
 
     list_key = "opinion.summary"
     words = Column(_("Opinion text"), accessor="0")
     times = NumberColumn(_("How often"), accessor="1")
 
     def render_words(self, record: tuple[Any, ...]) -> str:
-        return _with_wordings(record[0], record[2:])
+        return _with_wordings(record[0], *record[2:])
 
     def value_words(self, record: tuple[Any, ...]) -> str:
-        return "\n".join(chain([record[0]], *record[2:]))
+        return "\n".join(chain([record[0]], *record[2:3]))
 
 
 class MyOpinionsTable(Table):
-    """What a deputy reads of it; rows are (year, words, times), and perhaps the wordings under a title."""
+    """What a deputy reads of it; rows are (year, words, times), and perhaps the rest of a `SummaryLine`."""
 
     list_key = "opinion.my_opinions"
     title = _("What people said")
@@ -105,7 +107,7 @@ class MyOpinionsTable(Table):
     times = NumberColumn(_("How often"), accessor="2")
 
     def render_words(self, record: tuple[Any, ...]) -> str:
-        return _with_wordings(record[1], record[3:])
+        return _with_wordings(record[1], *record[3:])
 
     def value_words(self, record: tuple[Any, ...]) -> str:
-        return "\n".join(chain([record[1]], *record[3:]))
+        return "\n".join(chain([record[1]], *record[3:4]))

@@ -101,6 +101,14 @@ def test_the_summaries_and_the_results_page_name_the_kinds(town):
     assert ('<li>路灯不亮 <span class="state">' in page, "<li>走访少</li>" in page) == (True, True)
 
 
+def test_a_deputys_own_page_marks_public_matters_and_names_no_village(town):
+    said(town, "自来水发黄", "public", town.tang)
+    said(town, "走访少", "problem", town.tang)
+    page = town.signed_in(town.people.deputy).get(reverse("my_opinions")).text
+    assert '自来水发黄 <span class="state">公共事项</span>' in page
+    assert ("走访少" in page, page.count("公共事项"), VILLAGE in page) == (True, 1, False)
+
+
 def test_an_opinion_about_nobody_can_be_ticked_as_a_main_opinion(town):
     said(town, "路灯不亮", "public")
     assert [row.words for row in what_was_said([town.tang.pk], [town.plan.pk])] == ["路灯不亮"]

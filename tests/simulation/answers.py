@@ -12,6 +12,7 @@ from tests.simulation.page import expect, words_of
 ANSWERS = []
 CODE = "[0-9A-Z]{10}"
 CRITERIA = ("联系群众", "履职实绩")
+NOBODY = "不针对代表"
 REPORT = "一年来，我认真做好了各方面的工作。"
 
 
@@ -201,6 +202,12 @@ def _opinions_that_wait(desk, person, page):
                 yield partial(turn.remarks.append, remark)
 
 
+def names_offered(desk, page):
+    """Return how the sheet of opinions names each deputy. It also offers the words for nobody."""
+    names = [name for name in page.choices(f"{page.new_row()}about") if name != NOBODY]
+    return {desk.office.named_in(name)[0]: name for name in names}
+
+
 @answers(r"new\d+-nature")
 def _opinions(desk, person, page):
     where = "hall" if page["channel"] == ["comment"] else "visits"
@@ -208,7 +215,7 @@ def _opinions(desk, person, page):
     if where == "visits":
         page.offer("channel", "visit")
         page.offer("day", desk.year.day("reports"))
-    offered = {desk.office.named_in(name)[0]: name for name in page.choices(f"{page.new_row()}about")}
+    offered = names_offered(desk, page)
     turns = [turn for turn in desk.year.rated if turn.votes] if where == "hall" else desk.year.active
     turns = [turn for turn in turns if person is desk.clerk or turn.deputy in offered]
     for turn in turns:

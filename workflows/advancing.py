@@ -22,6 +22,7 @@ from evaluation.cycle.plan.actions.single_meetings import release_unheard, settl
 from evaluation.cycle.plan.models import Assessment, OwnStep, Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Delivery, Participation, PlanState
+from evaluation.cycle.rectification.models import PublicMatter
 from evaluation.cycle.result.models import Objection, StepRecord
 from evaluation.outcomes.figures.returns.heard_below import settle_returned
 from workflows.position import follow, start_anew
@@ -90,8 +91,8 @@ def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
                 affected[target.plan] |= {} if action.startswith("meeting.") else dict(of_meeting)
             case Assessment():
                 affected[target.plan][target.pk] = target.group_id
-            case StepRecord(step=OwnStep(plan=plan)) | Opinion(in_plan=Plan() as plan):  # no deputy's to-dos change
-                affected[plan] |= {}
+            case StepRecord(step=OwnStep(plan=plan)) | Opinion(in_plan=Plan() as plan) | PublicMatter(plan=plan):
+                affected[plan] |= {}  # no deputy's to-dos change
             case Objection():
                 affected[target.result.assessment.plan][target.result.assessment_id] = target.result.assessment.group_id
             case _ if isinstance(assessment := getattr(target, "assessment", None), Assessment):

@@ -17,6 +17,7 @@ from evaluation.cycle.plan.models import Assessment, Plan, PlanStep, StepHold
 from evaluation.cycle.plan.states import IN_FORCE, PlanState
 from evaluation.cycle.plan.steps import EVERYBODY, has_other_steps, write_steps
 from evaluation.cycle.plan.todos import plan_reminders
+from evaluation.cycle.rectification.matters.todos import bears_on_matters, refresh_matters
 from evaluation.cycle.result.own_steps.todos import bears_on_own_steps, refresh_own_steps
 from workflows.definitions import flow_of, outlasting_steps, steps_in
 from workflows.deployment import deploy_newcomers
@@ -39,7 +40,7 @@ def follow(
     """
     if (process := cycle_of(Plan(pk=plan_id), lock=True)) is None:
         return False
-    plan = process.seed = _with_own_steps_refreshed(plan_id)
+    plan = process.seed = _with_side_work_refreshed(plan_id)
     if plan.state not in IN_FORCE:
         return _stop(plan, process)
     position = _Position(process, {EVERYBODY, *filter(None, groups)} if any(groups) else None)
@@ -62,10 +63,12 @@ def follow(
     return True
 
 
-def _with_own_steps_refreshed(plan_id: int) -> Plan:
-    """Read the plan, and write the to-dos of the office's own steps. They do not depend on the process's position."""
-    plan = Plan.objects.annotate(bears_on_own_steps=bears_on_own_steps()).get(pk=plan_id)
+def _with_side_work_refreshed(plan_id: int) -> Plan:
+    """Read the plan, and write the to-dos of own steps and public matters. They do not depend on the process."""
+    plans = Plan.objects.annotate(bears_on_own_steps=bears_on_own_steps(), bears_on_matters=bears_on_matters())
+    plan = plans.get(pk=plan_id)
     refresh_own_steps(plan)
+    refresh_matters(plan)
     return plan
 
 
@@ -86,7 +89,7 @@ def _stop(plan: Plan, process: Process) -> bool:
 def start_anew(plan: Plan) -> None:
     """Replace the plan's process with a new one, which advances by itself to the first incomplete step."""
     cycle_of(plan, lock=True)
-    plan = _with_own_steps_refreshed(plan.pk)
+    plan = _with_side_work_refreshed(plan.pk)
     forget_cycles(plan)
     StepHold.objects.filter(step__plan=plan).delete()
     if has_changed := has_other_steps(plan):

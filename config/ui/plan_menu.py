@@ -28,7 +28,9 @@ from evaluation.cycle.plan.own_steps.declaring import has_own_steps
 from evaluation.cycle.plan.processes import stages_of
 from evaluation.cycle.plan.queries import plans_seen_by
 from evaluation.cycle.plan.stages import DefinedStage, MenuLine
-from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR, Concerns, PlanState
+from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR, Concerns, PlanState, Stage
+from evaluation.cycle.plan.steps import has_step
+from evaluation.cycle.rectification.matters.todos import has_late_matter, shows_matters
 from evaluation.cycle.review.middleware import code_in, is_behind
 from workflows.overview.stage_progress import StageProgress, progress_of
 from workflows.overview.year import period_of_plan
@@ -62,6 +64,8 @@ class PlanMenu:
         marked = own.annotate(
             is_here=is_here,
             has_own_steps=has_own_steps(),
+            shows_matters=shows_matters(),
+            has_late_matter=has_late_matter(),
             year_at_work=Case(When(is_at_work, then="year")),
             has_roster=Exists(Deputy.objects.filter(congress=self.who.congress_id)),
             **holding,
@@ -127,6 +131,7 @@ class PlanMenu:
         if self.who.role in LEADERS and not plan.is_single_meeting:
             overview = reverse("year_of", args=[plan.code])
             lines.insert(0, MenuItem(pgettext("menu", "Overview"), overview, self._own([OVERVIEW]), "overview"))
+        lines += self._line_of_matters()
         if self.who.role in MAKE_PAPERS:
             lines.append(MenuItem(_("Documents"), reverse("list_papers", args=[plan.code]), self._own([PAPERS]), "doc"))
         lines = [line for line in lines if line.url]
@@ -134,6 +139,15 @@ class PlanMenu:
             named = {path for line in lines for path in line.paths}
             lines[0].paths += tuple(path for path in self._own(stage_paths) if path not in named)
         return lines
+
+    def _line_of_matters(self) -> list[MenuItem]:
+        """Return the office's line for public matters, unless they are a tab of the plan's rectification."""
+        plan: Any = self._plan
+        if self.who.role != Role.ORGANISER or not plan.shows_matters or has_step(plan, Stage.RECTIFICATION):
+            return []
+        address, paths = reverse("matters_sheet", args=[plan.code]), self._own([], "/rectification/of-plan/-/matters/")
+        note = _("Overdue") if plan.has_late_matter else ""
+        return [MenuItem(_("Assigned matters"), address, paths, "flag", note=note)]
 
     def _is_of_interest(self, stage: DefinedStage) -> bool:
         """Return whether the reader gets a line for the stage. Of the office's own steps, deputies get only theirs."""

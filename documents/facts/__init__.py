@@ -57,6 +57,7 @@ from documents.facts.exits import (
 from documents.facts.forms import Form
 from documents.facts.invitations import Invitation, LeaveRequest, ReplySlip
 from documents.facts.letters import CoverLetter, DispatchSheet, StepRow
+from documents.facts.matters import MatterRow, MattersLetter
 from documents.facts.meeting import (
     Agenda,
     AttendeeRow,
@@ -167,6 +168,9 @@ KINDS: dict[str, Kind] = {
     "rectify_plan": Kind("整改方案", RectifyPlan, Folder.RECTIFICATION, "rectification"),
     "rectify_report": Kind("整改情况报告", RectifyReport, Folder.RECTIFICATION, "rectification"),
     "rectify_ledger": Kind("整改台账", RectifyLedger, Folder.RECTIFICATION, "rectification"),
+    "matters_letter": Kind(
+        "反映事项交办函", MattersLetter, Folder.RECTIFICATION, "rectification", letter=True, form=Form.LETTER
+    ),
     "step_table": Kind("环节办理情况表", StepTable, Folder.VOTE, "result"),
     "presidium_report": Kind("述职评议工作报告", PresidiumReport, Folder.UPWARD, "upward", letter=True),
     "investigation_report": Kind("调查报告", InvestigationReport, Folder.OPINION, "report"),
@@ -264,6 +268,8 @@ __all__ = [
     "LedgerRow",
     "Letter",
     "Line",
+    "MatterRow",
+    "MattersLetter",
     "MeetingNotice",
     "MeetingRecord",
     "MeetingSummary",

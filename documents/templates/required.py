@@ -27,6 +27,7 @@ REQUIRED: dict[str, tuple[str, ...]] = {
     "rectify_plan": ("整改事项",),
     "rectify_report": ("整改事项",),
     "rectify_ledger": ("整改事项",),
+    "matters_letter": ("主送单位", "交办事项"),
 }
 
 

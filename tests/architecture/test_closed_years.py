@@ -91,7 +91,7 @@ OUTLIVES = {
     "finish_item", "confirm_item", "unconfirmed_sheet",
     "accept_dispute", "decide_problems", "rule_on_disputes", "uphold_item", "take_back_ruling",
     "correct_item", "delete_item", "correct_talk", "delete_talk", "take_back_publication",
-    "measures_sheet", "progress_sheet", "telling_sheet", "second_report", "waive_second_report",
+    "matters_sheet", "measures_sheet", "progress_sheet", "telling_sheet", "second_report", "waive_second_report",
     # so does the deputy's word on a result, and the correction of a tally; the bundle stays as it is
     "feed_back", "announce_results", "acknowledge_result", "raise_objection", "answer_objection", "record_reply",
     "take_back_acknowledgement", "take_back_objection", "take_back_feedback", "correct_tally",

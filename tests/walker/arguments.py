@@ -72,6 +72,8 @@ from evaluation.cycle.plan.own_steps.actions import StepTerms, add_own_step, cha
 from evaluation.cycle.plan.selection.matching import bare_names, free_mandates
 from evaluation.cycle.rectification.actions.deciding import decide_problem
 from evaluation.cycle.rectification.actions.items import confirm_item
+from evaluation.cycle.rectification.matters.actions.entries import join_matter, open_matter, split_matter
+from evaluation.cycle.rectification.matters.queries import entries_in, public_matters
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.transitions import UNLIST
 from evaluation.cycle.report import actions as report
@@ -388,6 +390,9 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         public.edit_article: article,
         public.write_article: article,
         confirm_item: {"is_done": True},
+        open_matter: {"statements": lambda row: [entry.statement for entry in public_matters([row.pk]).loose]},
+        split_matter: {"statements": lambda row: [entry.statement for entry in entries_in(row)[:1]]},
+        join_matter: {"other": lambda row: row.plan.matters.earliest("pk")},
         decide_problem: {
             "raised": lambda row: _untouched_proposals(row).first() or Item(assessment=row),
             "reason": "过于笼统",

@@ -65,6 +65,7 @@ SHOWN_ON = {
     "Mandate": lambda row: [reverse("duty_file", args=[row.deputy_id]), reverse("records")],
     "Meeting": lambda row: [reverse("meeting", args=[row.code])],
     "Plan": lambda row: [reverse("plan", args=[row.code])],
+    "PublicMatter": lambda row: [reverse("matters_sheet", args=[row.plan.code])],
     "Quarter": lambda row: [reverse("quarter", args=[row.code])],
     "Record": lambda row: [reverse("record", args=[row.code]), reverse("records")],
     "Station": lambda row: [reverse("station", args=[row.code]), reverse("meet", args=[row.code])],

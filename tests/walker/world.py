@@ -35,7 +35,9 @@ from evaluation.cycle.plan.actions.bare_names import TypedName, add_name
 from evaluation.cycle.plan.actions.single_meetings import create_meeting_plan, join_year
 from evaluation.cycle.plan.models import Assessment, OwnStep, Plan
 from evaluation.cycle.plan.steps import write_steps
-from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.matters.actions.entries import open_matter
+from evaluation.cycle.rectification.matters.actions.handing import hand_over_matter
+from evaluation.cycle.rectification.models import Item, PublicMatter
 from evaluation.cycle.report.actions import add_original, extend_report, return_report, submit_report, waive_revision
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.result.actions import feed_back, make_results, raise_objection
@@ -136,6 +138,35 @@ class World(Cycle):
     def step_record(self) -> StepRecord:
         step = self._make_plan().own_steps.create(number=1, name="动员会", after="deployment", concerns="office")
         return step.records.create(day=self.today, by=self.by)
+
+    def _say_public(self, plan: Plan, text: str) -> str:
+        """Return the statement of a new public opinion about the plan's first deputy."""
+        about = plan.assessments.earliest("pk")
+        return f"opinion-{about.opinions.create(channel='visit', heard_on=self.today, text=text, is_public=True).pk}"
+
+    def _make_matter(self) -> PublicMatter:
+        """Return one of two opinions, in a plan that has another matter before it."""
+        plan = self._make_plan()
+        factories.make_assessment(plan, self.people.other_mandate)
+        open_matter(plan=plan, statements=[self._say_public(plan, "路灯不亮")], by=self.by)
+        statements = [self._say_public(plan, text) for text in ("自来水发黄", "水压偏低")]
+        return open_matter(plan=plan, statements=statements, topic="饮水", by=self.by)
+
+    @cached_property
+    def matter_with_a_unit(self) -> PublicMatter:
+        days = {"day": self.today, "due_on": self.today + timedelta(days=30)}
+        return hand_over_matter(matter=self._make_matter(), unit="镇供水站", **days, by=self.by)
+
+    @cached_property
+    def worded_matter(self) -> PublicMatter:
+        return self._make_matter()
+
+    @cached_property
+    def plan_with_a_public_entry(self) -> Plan:
+        plan = self._make_plan()
+        factories.make_assessment(plan, self.people.other_mandate)
+        self._say_public(plan, "灌溉渠失修")
+        return plan
 
     @cached_property
     def publication(self) -> Publication:

@@ -1,6 +1,6 @@
 """A case is an issue with a responsible party and a deadline. It ends when the person who raised it confirms a fix.
 
-Each kind of case (`Suggestion`, `Concern`, the rectification `Item`) extends `Case` through multi-table inheritance.
+Each kind of case (`Suggestion`, `Concern`, `Item`, `PublicMatter`) extends `Case` through multi-table inheritance.
 """
 
 from datetime import date

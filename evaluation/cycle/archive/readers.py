@@ -87,7 +87,7 @@ def _reads_result(asked: tuple[Membership, Assessment | None]) -> bool:
 
 def _is_disinterested(by: Membership, plan: Plan, kind: str) -> bool:
     own = _own_cases(by, plan)
-    if KINDS[kind].folder == Folder.OPINION:
+    if KINDS[kind].folder == Folder.OPINION or kind == "matters_letter":  # its list has villages beside the words
         return not own
     return not own or not own_untold(by).filter(assessment__in=own).exists()
 

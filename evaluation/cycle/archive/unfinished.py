@@ -32,6 +32,7 @@ from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.plan.subjects import subject_name
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification import todos as rectification
+from evaluation.cycle.rectification.matters.queries import public_matters
 from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.rectification.queries import OUTSTANDING, with_disputes
 from evaluation.cycle.rectification.states import DONE
@@ -302,7 +303,17 @@ def going_on(plan: Plan, reader: Membership | None = None) -> list[str]:
         (_("Open rectification items (%(count)s)") % {"count": len(rows)}, people),
         (rectification.RULE.title, disputed),
     )
-    return [_line(what, who) for what, who in lines if who]
+    return [_line(what, who) for what, who in lines if who] + _open_matters(plan)
+
+
+def _open_matters(plan: Plan) -> list[str]:
+    """Return a line that names the public matters that are not done, and one that counts the entries in none."""
+    found = public_matters([plan.pk])
+    rows = [matter.row for matter in found.matters if not matter.is_done]
+    names = dict.fromkeys(f"{row.title}（{row.unit or row.get_state_display()}）" for row in rows)
+    lines = [labelled(_("Assigned matters that are not done (%(count)s)") % {"count": len(rows)}, join_words(names))]
+    loose = [_("Opinions on public matters that are not assigned yet: %(count)s") % {"count": len(found.loose)}]
+    return lines * bool(rows) + loose * bool(found.loose)
 
 
 def _line(what: object, people: dict[str, date | None]) -> str:

@@ -10,6 +10,8 @@ class RectificationConfig(AppConfig):
 
     def ready(self) -> None:
         from evaluation.cycle.rectification import links, open_points, responsible, reversals  # noqa: F401, PLC0415
+        from evaluation.cycle.rectification.matters import reversals as of_matters  # noqa: F401, PLC0415
+        from evaluation.cycle.rectification.matters import todos  # noqa: F401, PLC0415
         from evaluation.cycle.rectification.papers import office_words  # noqa: F401, PLC0415
         from evaluation.cycle.rectification.problems import following, public  # noqa: F401, PLC0415
         from evaluation.cycle.rectification.sheets import unconfirmed  # noqa: F401, PLC0415

@@ -7,6 +7,8 @@ from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.registry import Entry, Offer, deputy_papers, plan_papers
 from evaluation.cycle.plan.papers.scheme import implementation_plan, issuing_notice
 from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.rectification.matters.papers import letters_about
+from evaluation.cycle.rectification.matters.queries import public_matters
 from evaluation.cycle.rectification.papers.items import (
     DEEDS,
     open_items_before,
@@ -31,6 +33,13 @@ def plan_with_open_items(plan: Plan) -> Iterator[Entry]:
 def ledger(plan: Plan) -> Iterator[Entry]:
     if items().filter(assessment__plan=plan).exists():
         yield Entry("ledger", "rectify_ledger", "", partial(rectify_ledger, plan))
+
+
+@plan_papers.register(order=51)
+def letters_to_units(plan: Plan) -> Iterator[Entry]:
+    """Public matters are handed over whether or not the plan has rectification."""
+    if plan.matters.exclude(handed_on=None).exists():
+        yield from letters_about(plan, public_matters([plan.pk]).matters)
 
 
 @deputy_papers.register(order=40, stage=Stage.RECTIFICATION)

@@ -310,6 +310,13 @@ class PublicMatter(Case):
         return Deadline(self.handed_on, self.due_on)
 
 
+class PlanOfMatters(Plan):
+    """A plan as the subject of the to-do for its loose public entries. Its own to-dos belong to its process."""
+
+    class Meta:
+        proxy = True
+
+
 class MatterEntry(models.Model):
     """The link from a public matter to one opinion, remark in the hall or comment on a ballot (`written`)."""
 

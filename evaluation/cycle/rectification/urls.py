@@ -1,6 +1,7 @@
 from django.urls import path
 
 from evaluation.cycle.rectification import overview
+from evaluation.cycle.rectification.matters.views import matters_sheet
 from evaluation.cycle.rectification.sheets import views as sheets
 from evaluation.cycle.rectification.views import correcting, items, looking_up, ruling
 from evaluation.cycle.rectification.views import items as views
@@ -9,6 +10,7 @@ urlpatterns = [
     path("rectification/", views.list_items, name="list_items"),
     path("rectification/of-plan/<slug:code>/measures/", sheets.measures_sheet, name="measures_sheet"),
     path("rectification/of-plan/<slug:code>/progress/", sheets.progress_sheet, name="progress_sheet"),
+    path("rectification/of-plan/<slug:code>/matters/", matters_sheet, name="matters_sheet"),
     path("rectification/of-plan/<slug:code>/add/", sheets.add_rectification, name="add_rectification"),
     path("rectification/earlier-measures/", sheets.unconfirmed_sheet, name="unconfirmed_sheet"),
     path("rectification/close/", views.close_lists, name="close_lists"),

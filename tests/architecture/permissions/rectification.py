@@ -39,6 +39,8 @@ measures_sheet     GET    200     404    404    404    404   404     404    404 
 measures_sheet     POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 progress_sheet     GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 progress_sheet     POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
+matters_sheet      GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+matters_sheet      POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 correct_item       GET    200     403    404    403    404   404     404    403    404   | 404    404   404    | in
 correct_item       POST   422     403    404    403    404   404     404    403    404   | 404    404   404    | in
 delete_item        POST   set     403    404    403    404   404     404    403    404   | 404    404   404    | in
@@ -70,6 +72,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     names = {line.split()[0] for line in TABLE.splitlines() if line and not line.startswith("#")}
     found: dict[str, dict[str, Any]] = {name: {"code": item.code} for name in names}
     found["measures_sheet"] = found["progress_sheet"] = found["add_rectification"] = {"code": assessment.plan.code}
+    found["matters_sheet"] = {"code": assessment.plan.code}
     for name in ("list_of_items", "decide_problems", "add_item", "close_list", "reopen_list"):
         found[name] = {"code": assessment.code}
     for name in (

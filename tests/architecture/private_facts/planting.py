@@ -20,6 +20,7 @@ from evaluation.cycle.archive.actions.seal_bundle import ask_for_kit
 from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.opinion.actions.collecting import add_opinion
 from evaluation.cycle.opinion.actions.settling import refer_opinion, reword_opinion, set_aside_opinion
+from evaluation.cycle.opinion.states import Channel
 from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.own_steps.actions import StepTerms, add_own_step
@@ -28,6 +29,8 @@ from evaluation.cycle.plan.selection.proposal import proposed_mandates
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.actions.disputes import accept_dispute
 from evaluation.cycle.rectification.actions.lists import add_item
+from evaluation.cycle.rectification.matters.actions.entries import open_matter
+from evaluation.cycle.rectification.matters.actions.handing import hand_over_matter
 from evaluation.cycle.report.actions import save_draft
 from evaluation.cycle.result import actions as results
 from evaluation.cycle.result.follow_up.actions import record_talk
@@ -67,6 +70,7 @@ UNTOLD, TOLD, SHEET, WORDS, UNREAD, SHARED, RECORDED, TALK, REPORT, PLAN, OPINIO
     f"QZ{number}X" for number in range(10, 23)
 )
 BAND, CONFIDENTIAL, NOTE, VOTER, FINAL, SUPPLEMENT = (f"QZ{number}X" for number in range(30, 36))
+MATTER, TOPIC = "QZ61X", "QZ62X"
 STEP, EXIT, DISPUTE = "QZ57X", "QZ47X", "QZ48X"
 EMPLOYER = "QZ49X"  # tells `subject` from a namesake for all who sign in, and for nobody else
 UNTOLD_VOTES, TOLD_VOTES, POINTS, TOTAL = "8467", "7391", "613.57", "529.43"
@@ -86,6 +90,7 @@ MARKERS = {
     "A draft plan": (PLAN,),
     "An opinion that is not released, and the original of a reworded one": (OPINION,),
     "A rectification item": (ITEM,),
+    "The topic and villages of a public matter, and the letter to its unit": (MATTER, TOPIC),
     "A voter's note on an item, and what the office found": (DISPUTE,),
     "The final version of a feedback letter": (FINAL,),
     "A supplement to the archive": (SUPPLEMENT,),
@@ -178,6 +183,7 @@ class MarkedYear:
         publish(self.world)
         play(self.world, until="cycle.opinions")
         self._opinion()
+        self._matter()
         play(self.world, until="outcome.feed_back")
         self._results()
         self._own_step()
@@ -210,6 +216,15 @@ class MarkedYear:
         set_aside_opinion(opinion=aside, reason="与履职无关", by=self.office)
         refer_opinion(opinion=referred, body="镇纪委", by=self.office)
         release_opinion(reword_opinion(opinion=reworded, text="希望多走访", by=self.office), self.office)
+
+    def _matter(self):
+        """It is raised with `subject`, who reads the words but not the village. A referred opinion gets a topic too."""
+        today, by = timezone.localdate(), self.office
+        said = {"channel": Channel.SURVEY, "heard_on": today, "text": "自来水发黄", "nature": "public"}
+        opinion = release_opinion(add_opinion(assessment=self.subject, place=text(MATTER), **said, by=by), by)
+        self.subject.opinions.filter(state="referred", text=text(OPINION)).update(label=text(OPINION))
+        matter = open_matter(plan=self.plan, statements=[f"opinion-{opinion.pk}"], topic=text(TOPIC), by=by)
+        hand_over_matter(matter=matter, unit="镇供水站", day=today, due_on=today, by=by)
 
     def _results(self):
         """Every ballot carries one of two comments; only `subject` is told one of them."""

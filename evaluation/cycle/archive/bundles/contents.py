@@ -10,14 +10,23 @@ from documents.facts.words import words_of
 from evaluation.cycle.archive.bundles.attachments import Attachment, attachments
 from evaluation.cycle.archive.bundles.data_tables import (
     attendance_table,
+    general_opinions_table,
     items_table,
+    matters_table,
     results_table,
     tally_changes_table,
     withdrawals_table,
 )
 from evaluation.cycle.archive.bundles.index import archive_index
 from evaluation.cycle.archive.bundles.of_record import meetings_in, name_in_bundle, named_files, papers, superseded_in
-from evaluation.cycle.archive.bundles.retention import ATTENDANCE_TABLE, ITEMS_TABLE, destroyed_classes, is_destroyed
+from evaluation.cycle.archive.bundles.retention import (
+    ATTENDANCE_TABLE,
+    GENERAL_OPINIONS_TABLE,
+    ITEMS_TABLE,
+    MATTERS_TABLE,
+    destroyed_classes,
+    is_destroyed,
+)
 from evaluation.cycle.archive.filing.register import content_of, handed_out
 from evaluation.cycle.archive.models import Paper
 from evaluation.cycle.archive.style.templating import render_own
@@ -25,7 +34,9 @@ from evaluation.cycle.meeting.models import RecordedTally
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.rectification.matters.queries import public_matters
 from evaluation.cycle.result.models import Withdrawal
+from evaluation.cycle.result.raised.gathering import about_nobody
 from voting.book import verifier
 from voting.models import Poll
 from voting.queries.results import book_bytes, book_name, has_thin_line, totals_bytes, totals_name
@@ -55,6 +66,10 @@ def _entries(plan: Plan, *, of_correction: bool) -> Iterator[BundleEntry]:
     yield BundleEntry(Folder.TABLES, ATTENDANCE_TABLE, lambda: attendance_table(plan))
     yield BundleEntry(Folder.TABLES, f"{words_of(vocabulary_of(plan)).vote}结果.csv", lambda: results_table(plan))
     yield BundleEntry(Folder.TABLES, ITEMS_TABLE, lambda: items_table(plan))
+    if matters := public_matters([plan.pk]).matters:
+        yield BundleEntry(Folder.TABLES, MATTERS_TABLE, lambda: matters_table(matters))
+    if general := about_nobody([plan.pk]):
+        yield BundleEntry(Folder.TABLES, GENERAL_OPINIONS_TABLE, lambda: general_opinions_table(general))
     if withdrawals := list(
         Withdrawal.objects.filter(meeting__in=meetings_in(plan)).select_related("meeting", "by__user")
     ):

@@ -17,10 +17,12 @@ from evaluation.cycle.meeting.states import MeetingState, Presence
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.rectification.matters.queries import Matter
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.papers.items import state_words
 from evaluation.cycle.rectification.queries import with_disputes
 from evaluation.cycle.result.models import Objection, Result, Withdrawal, Withdrawn
+from evaluation.cycle.result.raised.gathering import SOURCES, Raised
 from evaluation.cycle.result.tally.typing_mistakes import figures_before
 
 NOT_RECORDED = "未记录"
@@ -121,6 +123,41 @@ def items_table(plan: Plan) -> Iterator[bytes]:
             for item in with_disputes(items)
         ]
     return table((word_for("noun", vocabulary), "问题", "整改措施", "责任人", "完成时限", "办理结果"), rows)
+
+
+def matters_table(matters: Iterable[Matter]) -> Iterator[bytes]:
+    with in_chinese():
+        rows = [
+            (
+                matter.row.topic,
+                matter.wording,
+                matter.villages,
+                matter.count,
+                matter.row.unit,
+                str(matter.row.handed_on or ""),
+                str(matter.row.due_on or ""),
+                matter.row.reply,
+                str(matter.row.replied_on or ""),
+                matter.row.get_state_display(),
+            )
+            for matter in matters
+        ]
+    what = ("主题", "事项", "涉及村（社区）", "意见条数")
+    return table((*what, "承办单位", "交办日期", "办理期限", "答复", "答复日期", "状态"), rows)
+
+
+def general_opinions_table(entries: Iterable[Raised]) -> Iterator[bytes]:
+    """The opinions about nobody. Of one that was not passed on, it gives only the channel and the state."""
+    with in_chinese():
+        rows = [
+            (
+                str(SOURCES[raised.source]),
+                str(raised.state.label),
+                *((str(raised.nature.label), raised.topic, raised.wording) if raised.is_passed_on else ("", "", "")),
+            )
+            for raised in entries
+        ]
+    return table(("渠道", "状态", "类别", "主题", "意见"), rows)
 
 
 def withdrawals_table(withdrawals: Iterable[Withdrawal]) -> Iterator[bytes]:

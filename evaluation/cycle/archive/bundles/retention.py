@@ -20,7 +20,13 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Source
 
 ATTENDANCE_TABLE, ITEMS_TABLE = "参会人员.csv", "整改事项.csv"
-_CLASS_OF_TABLE = {ATTENDANCE_TABLE: "notice", ITEMS_TABLE: "rectification"}  # the others are about results
+MATTERS_TABLE, GENERAL_OPINIONS_TABLE = "交办事项.csv", "不针对个人的意见.csv"
+_CLASS_OF_TABLE = {  # the others are about results
+    ATTENDANCE_TABLE: "notice",
+    ITEMS_TABLE: "rectification",
+    MATTERS_TABLE: "rectification",
+    GENERAL_OPINIONS_TABLE: "opinion",
+}
 
 
 def is_destroyed(plan: Plan, path: str, gone: set[str]) -> bool:

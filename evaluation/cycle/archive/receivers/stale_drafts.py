@@ -52,7 +52,8 @@ def _plan_of(target: Model) -> int:
         return target.pk
     if isinstance(target, StepRecord):
         return target.step.plan_id
-    return getattr(target, "plan_id", 0) or getattr(getattr(target, "meeting", None), "plan_id", 0)
+    own = getattr(target, "plan_id", 0) or getattr(target, "in_plan_id", 0)
+    return own or getattr(getattr(target, "meeting", None), "plan_id", 0)
 
 
 def _assessment_of(target: Model) -> Assessment | None:

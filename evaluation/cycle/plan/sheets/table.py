@@ -23,12 +23,14 @@ if TYPE_CHECKING:
 _NUMBER = "__number__"  # sheet.js puts the number of a row that it adds here
 _USUAL_HEADINGS = {"about": DEPUTY, "day": DAY}
 _KNOWN_WORDS = {"numbering": NUMBERING, "yes": sorted(YES), "no": sorted(NO)}
+_STYLED_KINDS = {"text", "day", "tick", "list"}
 _KINDS = (
     (TextCell, "text"),
     (DayCell, "day"),
     (SubjectCell, "name"),
     (ChoiceCell, "choice"),
     (forms.BooleanField, "tick"),
+    (forms.MultipleChoiceField, "list"),
 )
 
 
@@ -90,7 +92,7 @@ def _row(row: SheetRow, columns: list[_Column], numbered: str, *, is_faulty: boo
         else:
             inside = _known(row.known.get(column.name, ""), is_bare=column is columns[0] or column.is_folded)
         inside = f"{inside}{hidden if column is columns[0] else ''}"
-        about = f'data-label="{label}"' + f' data-kind="{column.kind}"' * (column.kind in {"text", "day", "tick"})
+        about = f'data-label="{label}"' + f' data-kind="{column.kind}"' * (column.kind in _STYLED_KINDS)
         if column.is_folded:
             folded.append(f"<p {about}>{inside}</p>")
         else:

@@ -145,3 +145,33 @@ def public_matters(plans: Plans, raised: Iterable[Raised] | None = None) -> Publ
         unplaced=held[None],
         by_statement={statement: read[key] for statement, key in placed.items()},
     )
+
+
+def matter_rows() -> QuerySet[PublicMatter]:
+    return PublicMatter.objects.select_related("plan")
+
+
+def entries_in(row: PublicMatter) -> tuple[Raised, ...]:
+    """Return the entries that count in this matter now."""
+    return next((matter.entries for matter in public_matters([row.plan_id]).matters if matter.row.pk == row.pk), ())
+
+
+def matter_holding(opinion: Opinion) -> Matter | None:
+    """Return the matter in which this opinion counts, if any."""
+    matters = public_matters([opinion.plan.pk]).matters
+    return next((matter for matter in matters if any(raised.origin == opinion for raised in matter.entries)), None)
+
+
+def links_to(entries: Sequence[Raised]) -> QuerySet[MatterEntry]:
+    """Return the links to these entries, and to the other rows of those that are about several subjects."""
+    keys: dict[str, list[int]] = defaultdict(list)
+    for raised in entries:
+        keys[f"{link_field(raised.origin)}__in"].append(raised.origin.pk)
+    joint = [raised.statement for raised in entries if raised.statement != raised.key]
+    return MatterEntry.objects.filter(Q(("opinion__joint_code__in", joint), *keys.items(), _connector=Q.OR))
+
+
+def units_used(congress_id: int) -> list[str]:
+    """Return the units to which this office has handed matters, in any year."""
+    rows = PublicMatter.objects.filter(congress=congress_id).exclude(unit="")
+    return list(rows.order_by("unit").values_list("unit", flat=True).distinct())

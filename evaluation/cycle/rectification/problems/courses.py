@@ -6,6 +6,7 @@ from typing import cast
 
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.rectification.matters.queries import Matter, public_matters
 from evaluation.cycle.rectification.models import Decision, Item
 from evaluation.cycle.rectification.problems.raised import candidates_among, key_of, keys_of, with_topic
 from evaluation.cycle.rectification.queries import with_disputes
@@ -20,12 +21,14 @@ class Course:
 
     `letter`: the one that gives it; None if there is no result, or it is neither passed on nor was handed over.
     `decision`: why it has no item.
+    `matter`: the public matter in which it counts.
     """
 
     raised: Raised
     letter: Letter | None
     items: list[Item]
     decision: Decision | None
+    matter: Matter | None = None
 
     @property
     def words(self) -> str:
@@ -37,7 +40,10 @@ class Course:
 
 
 def courses_of(about: Assessment) -> list[Course]:
-    """Return one for each entry of `everything_raised`. Up to seven queries, and one a year of carrying over."""
+    """Return one for each entry of `everything_raised`. Up to seven queries, and one a year of carrying over.
+
+    A public entry costs six more.
+    """
     entries = everything_raised([about.pk])[about.pk]
     if not entries:
         return []
@@ -49,6 +55,7 @@ def courses_of(about: Assessment) -> list[Course]:
     listed = list(with_disputes(with_topic(Item.objects.filter(assessment=about))))
     latest = latest_of(listed)
     answers = [(keys_of(row), row) for row in (*listed, *with_topic(about.problem_decisions.all()))]
+    public = public_matters([about.plan_id]) if any(raised.is_public for raised in passed) else None
     courses = []
     for raised in entries:
         key = key_of(raised.origin)
@@ -56,7 +63,8 @@ def courses_of(about: Assessment) -> list[Course]:
         numbers = dict.fromkeys(row.pk if isinstance(row, Item) else row.part_of_id for row in rows)
         items = [latest[number] for number in numbers if number in latest]
         decision = cast("Decision", rows[0]) if rows and not items else None  # an item among them would be in `items`
-        courses.append(Course(raised, letters.get(raised.key), items, decision))
+        matter = public.matter_of(raised) if public else None
+        courses.append(Course(raised, letters.get(raised.key), items, decision, matter))
     return courses
 
 

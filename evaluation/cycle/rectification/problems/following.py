@@ -26,7 +26,7 @@ from evaluation.cycle.result.letters import Told
 from evaluation.cycle.result.models import Handover, RemarkState, Result
 from evaluation.cycle.result.raised.actions import reword_raised
 from evaluation.cycle.result.raised.gathering import Origin as Source
-from evaluation.cycle.result.raised.gathering import RaisedState, everything_raised, passed_on
+from evaluation.cycle.result.raised.gathering import Raised, RaisedState, everything_raised, passed_on
 from evaluation.cycle.result.raised.transitions import REWORD_RAISED
 from evaluation.cycle.result.transitions import SORT_REMARKS
 from evaluation.work.suggestion.actions.common import update_search_index
@@ -55,20 +55,26 @@ def cause_to_end(item: Item) -> str:
     return "原意见已转交有关机关处理" if referred_to(source) else "原意见不予采纳" if set_aside_for(source) else ""
 
 
-def _subject_of(source: Source) -> Assessment:
+def _subject_of(source: Source) -> Assessment | None:
+    """Return whom it is about. An opinion can be about nobody, and is then nobody's problem."""
     return source.agenda_item.assessment if isinstance(source, Remark) else source.assessment
 
 
 def standing_words(source: Source) -> str:
     """The words in which it is passed on as a problem; empty if it is not."""
-    return _standing([_subject_of(source).pk]).get(source, "")
+    about = _subject_of(source)
+    return _standing([about.pk]).get(source, "") if about else ""
 
 
 def _standing(assessments: Sequence[int]) -> dict[Source, str]:
     """What was said in the hall may be listed without being marked as a problem."""
     entries = (raised for of_one in passed_on(assessments).values() for raised in of_one)
-    listable = (raised for raised in entries if raised.is_problem or isinstance(raised.origin, Remark))
+    listable = (raised for raised in entries if raised.is_problem or _is_said_to_deputy(raised))
     return {raised.origin: raised.title or raised.wording for raised in listable}
+
+
+def _is_said_to_deputy(raised: Raised) -> bool:
+    return isinstance(raised.origin, Remark) and not raised.is_public
 
 
 def pass_on_wording(origin: Origin | None, wording: str, by: Membership) -> None:
@@ -76,9 +82,8 @@ def pass_on_wording(origin: Origin | None, wording: str, by: Membership) -> None
 
     The words of another source only say that both are one problem: each voter's stay as they are.
     """
-    if not isinstance(origin, Source) or not is_wording(wording):
+    if not isinstance(origin, Source) or not is_wording(wording) or not (about := _subject_of(origin)):
         return
-    about = _subject_of(origin)
     standing = _standing([about.pk])
     is_new = bare(wording) not in map(bare, standing.values())
     if standing.get(origin) and is_new and allowed(in_person(by), REWORD_RAISED, about):
@@ -103,8 +108,9 @@ def on_source_event(action: str, targets: Sequence[Model], **_kwargs: object) ->
     """Audit listener."""
     if action.startswith("opinion.") or action in {SORT_REMARKS.name, CHANGE_REMARK.name}:
         about = {row.pk for row in targets if isinstance(row, Assessment)}
-        about |= {row.assessment_id for row in targets if isinstance(row, Opinion | OpinionTopic | Result)}
-        about |= {_subject_of(row).pk for row in targets if isinstance(row, Remark)}
+        named = (row.assessment_id for row in targets if isinstance(row, Opinion | OpinionTopic | Result))
+        about |= set(filter(None, named))
+        about |= {row.agenda_item.assessment_id for row in targets if isinstance(row, Remark)}
         if about:
             follow_sources(about)
 
@@ -135,7 +141,9 @@ def _is_known(item: Item, source: Source) -> bool:
     """Whether the deputy has had its words, so that referring it or setting it aside has nothing to keep from them."""
     if item.measure and referred_to(source):
         return True
-    about = _subject_of(source).pk
+    if not (subject := _subject_of(source)):
+        return False
+    about = subject.pk
     letters = Handover.objects.filter(result__assessment=about)
     told = {Told(*stored).key for letter in letters for stored in letter.told}
     gone = (RaisedState.REFERRED, RaisedState.SET_ASIDE)

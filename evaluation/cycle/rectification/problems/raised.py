@@ -22,7 +22,7 @@ from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.states import Nature, OpinionState
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.plan.states import Participation, Process
+from evaluation.cycle.plan.states import Participation, PlanState, Process
 from evaluation.cycle.plan.transitions import is_open
 from evaluation.cycle.rectification.models import Decision, Dispute, Item
 from evaluation.cycle.rectification.problems.points import Point, points_in
@@ -219,6 +219,8 @@ def _owes_plan(assessment: Assessment, day: date | None, is_poor: bool) -> bool:
 
 def answers_to(opinion: Opinion) -> tuple[list[Item], list[Decision]]:
     """The items and decisions of its own year that answer the opinion."""
+    if opinion.assessment_id is None:
+        return [], []
     keys = {key_of(opinion), f"topic-{opinion.topic_id}"}
     for candidate in raised_about([opinion.assessment_id])[opinion.assessment_id]:
         keys |= candidate.keys if candidate.keys & keys else set()
@@ -268,6 +270,8 @@ def voters_behind(case: Case) -> Iterator[VoterFeedback]:
 
 def is_followed(opinion: Opinion) -> bool:
     """Whether the opinion's year is open, a later year that inherited its item is, or the item outlived its year."""
+    if opinion.assessment is None:
+        return opinion.plan.state == PlanState.RUNNING
     return is_open(opinion.assessment) or any(map(_is_followed, items_of(opinion)))
 
 

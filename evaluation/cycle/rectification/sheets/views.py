@@ -19,6 +19,7 @@ from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.rectification.adding import add_stage
 from evaluation.cycle.rectification.forms.steps import StageForm
+from evaluation.cycle.rectification.matters.todos import shows_matters
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.papers.items import DEEDS
 from evaluation.cycle.rectification.queries import lists_visible_to, open_earlier_problems
@@ -90,7 +91,8 @@ def add_rectification(request: MemberRequest, code: str) -> HttpResponse:
 def _plan(request: MemberRequest, code: str) -> Plan:
     by = request.membership
     plans = plans_seen_by(by).filter(congress=by.congress_id)
-    return get_object_or_404(plans.annotate(has_earlier_problems=Exists(open_earlier_problems(by))), code=code)
+    plans = plans.annotate(has_earlier_problems=Exists(open_earlier_problems(by)), shows_matters=shows_matters())
+    return get_object_or_404(plans, code=code)
 
 
 def _name_overdue(request: MemberRequest, sheet: ProgressSheet) -> None:

@@ -23,10 +23,12 @@ from evaluation.cycle.opinion.actions.posters import parts_of
 from evaluation.cycle.opinion.errors import UnknownCode
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import TO_CARRY, deputy_in_office, last_look_up_day, later_copies
-from evaluation.cycle.plan.states import Participation, PlanState, Stage
+from evaluation.cycle.opinion.states import OpinionState
+from evaluation.cycle.plan.states import IN_FORCE, Participation, PlanState, Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.rectification.actions import alerts
 from evaluation.cycle.rectification.forms.steps import LookUpForm, PartsResolvedForm, ResolvedForm
+from evaluation.cycle.rectification.matters.queries import matter_holding
 from evaluation.cycle.rectification.models import Dispute, Item
 from evaluation.cycle.rectification.papers.items import DEEDS
 from evaluation.cycle.rectification.presenters.item import history_of
@@ -101,7 +103,7 @@ def _progress(request: HttpRequest, opinion: Opinion, code: str, sent: LookUpFor
         "code": code,
         "parts": parts,
         "is_over": opinion.plan.state != PlanState.RUNNING
-        and not any(part["is_open"] or part["awaits_ruling"] or part["put_off"] for part in parts),
+        and not any(part["is_open"] or part["awaits_ruling"] or part["put_off"] or part["goes_on"] for part in parts),
         "is_asked": any(part["is_open"] and part["is_asked"] for part in parts),
     }
 
@@ -116,7 +118,11 @@ def _outcome(opinion: Opinion) -> dict[str, object]:
     chains: dict[int | None, list[Item]] = {}  # an item and those that it became in later years, by the last one's ID
     for item in sorted(items, key=attrgetter("pk")):
         chains[item.pk] = [*chains.pop(item.came_from_id, ()), item]
+    is_public = opinion.is_public and opinion.outcome == OpinionState.KEPT
+    matter = matter_holding(opinion) if is_public else None
     return {
+        "matter": matter,
+        "goes_on": is_public and opinion.plan.state in IN_FORCE and not (matter and matter.is_done),
         "opinion": opinion,
         "words": _as_read_by(opinion, opinion.text),
         "items": [_section(opinion, chain, disputes, is_part=chain[0].pk in merged_into) for chain in chains.values()],
@@ -131,7 +137,7 @@ def _outcome(opinion: Opinion) -> dict[str, object]:
 
 def _put_off(opinion: Opinion) -> str:
     """Return what becomes of released criticism of a deputy who did not report in its year; else empty."""
-    if opinion.assessment.participation == Participation.ACTIVE or opinion.is_waiting:
+    if not opinion.assessment or opinion.assessment.participation == Participation.ACTIVE or opinion.is_waiting:
         return ""
     put_off = Opinion.objects.filter(TO_CARRY, pk=opinion.pk, is_problem=True)
     if not (found := put_off.values_list(Exists(later_copies()), deputy_in_office()).first()):

@@ -166,8 +166,8 @@ class NotChecked(Refusal):
 class BuiltOn(Refusal):
     code = "opinion.built_on"
     what = _("This opinion cannot be corrected.")
-    why = _("A rectification item or a decision is based on it.")
-    now = _("Take that back on the deputy's rectification list first.")
+    why = _("A rectification item, a decision or a public matter is based on it.")
+    now = _("Take that back first, on the deputy's rectification list or on the sheet of public matters.")
 
 
 class NotStanding(Refusal):

@@ -9,7 +9,8 @@ from itertools import takewhile
 from django.test import Client
 
 from tests.menus import lines_in
-from tests.simulation import own_steps
+from tests.simulation import own_steps, public_matters
+from tests.simulation.beyond_one_deputy import ACCUSATION
 from tests.simulation.missing_stages import none_on_the_plans_pages
 from tests.simulation.model import ILLNESS, SECOND_MEETING, VOTERS_OWN_WORDS
 from tests.simulation.page import excel_rows, expect, route_of, word_text, words_of
@@ -34,6 +35,7 @@ def after_a_step(desk, page):
     _progress(desk, page)
     _who_is_late(desk, page)
     _opinions(desk, page)
+    public_matters.after_a_step(desk, page)
     is_counted = all(turn.votes for turn in desk.year.rated)
     if desk.office.is_first_year and desk.once(("words", is_counted, desk.year.is_sealed)):
         none_on_the_plans_pages(desk)
@@ -143,6 +145,7 @@ def _opinions(desk, page):
         if "意见" in row:
             said = [remark for remark in (*turn.remarks, *turn.brought) if not remark.is_own]
             said += [remark for about, remark in desk.unread if about is turn]  # those that wait are counted too
+            said += [statement for statement in desk.year.statements if turn in statement.about]
             _same("opinions on the year's page", int(words_of(row["意见"]).split()[0]), len(said))
 
 
@@ -202,6 +205,7 @@ def _report_upward(desk, page):
         on_the_page = [sum(int(numbers[place]) for numbers in cells) for place in (0, -1)]  # all, and those collected
         absent = [turn for turn in desk.year.turns if not turn.takes_part]  # they have no row
         apart = sum(len(turn.remarks) for turn in absent) + sum(turn in absent for turn, _remark in desk.unread)
+        apart += sum(1 - len(statement.about) for statement in desk.year.statements)  # in no row, or in several
         expect(
             not cells or int(collected[1]) - apart in on_the_page, "the report upward and the year count other opinions"
         )
@@ -221,6 +225,7 @@ def _letters(desk, page):
         told = "\n".join([text, *(word_text(desk.clerk.browser, address) for address in further)])
         missing = [remark.text for remark in turn.remarks if remark.text not in told and not remark.is_own]
         expect(not missing, "a letter drops what voters said", f"{missing} in {text}")
+        public_matters.in_letters(desk, turn, told)
         others = [remark.text for other in desk.year.turns if other is not turn for remark in other.remarks]
         _no_secret_in(told, "a letter", [VOTERS_OWN_WORDS, ILLNESS, *others])
         if desk.story.ballot == "grade":
@@ -243,7 +248,7 @@ def _no_secret_in(text, where, secrets):
 def nothing_private_on(desk, person, page):
     if person is desk.clerk:
         return
-    secrets, deputy = [VOTERS_OWN_WORDS], person.deputy
+    secrets, deputy = [VOTERS_OWN_WORDS, ACCUSATION], person.deputy
     if deputy and not deputy.leads:
         others = [turn for turn in desk.year.turns if turn.deputy is not deputy]
         secrets += [remark.text for turn in others for remark in turn.remarks]

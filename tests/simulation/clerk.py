@@ -54,6 +54,7 @@ class Desk:
         self.unread = []  # (turn, remark) from the poster
         self.happened, self.last_page = set(), None
         self.todos_seen = set()
+        self.plan_codes = {}  # by the year
         self.recorded = defaultdict(set)  # for whom an own step is on record, by the year and the step's name
 
     @property
@@ -266,7 +267,9 @@ class Desk:
         return page.route in OF_MEASURES and self.office.only_stuck_in(page.words)
 
     def _passes_over(self, person, page):
-        """The vote is on paper, so leaders leave their meetings to the clerk."""
+        """The vote is on paper, so leaders leave their meetings to the clerk. Public matters wait for their day."""
+        if page.route == "matters_sheet":
+            return True
         return self._is_stuck(page) or (person is not self.clerk and page.address.startswith(("/meetings/", "/hold/")))
 
     def _first_task(self, person, home):

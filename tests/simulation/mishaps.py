@@ -7,7 +7,7 @@ from django.db import transaction
 from django.test import Client
 
 from evaluation.outcomes.succession.actions.seats import change_term
-from tests.simulation import own_steps, second_report
+from tests.simulation import own_steps, public_matters, second_report
 from tests.simulation.answers import note
 from tests.simulation.model import ILLNESS, VOTERS_OWN_WORDS
 from tests.simulation.page import Page, expect, words_of
@@ -19,7 +19,7 @@ def before_a_step(desk):
         return own_steps.add(desk)
     if desk.story.opinions == "poster" and desk.once("poster"):
         return _voters_write(desk)
-    return _mishap(desk) if desk.office.is_first_year else None
+    return public_matters.happen(desk) or (_mishap(desk) if desk.office.is_first_year else None)
 
 
 def _mishap(desk):

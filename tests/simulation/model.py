@@ -80,6 +80,7 @@ class Year:
     is_held_late: bool = False
     left_open: list[Remark] = field(default_factory=list)  # by the year before
     turns: list[Turn] = field(default_factory=list)
+    statements: list = field(default_factory=list)  # see `beyond_one_deputy.py`
     is_approved: bool = False
     is_published: bool = False
     has_commended: bool = False

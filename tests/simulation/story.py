@@ -68,6 +68,10 @@ ROADS = {
         "visits": "We collect opinions on visits.",
         "poster": "We collect opinions on visits and by a poster.",
     },
+    "public_matters": {
+        "no": "",
+        "yes": "Voters also raise public matters, with two deputies at once or with none, and one accusation.",
+    },
     "feedback": {"yes": "", "no": "There is no stage of feedback."},
     "rectification": {"no": "There is no rectification.", "yes": "Problems are rectified."},
     "demanded": {"all": "", "none": "The scheme names no review, no report upward and no archive."},

@@ -9,7 +9,7 @@ import pytest
 from django.utils.text import slugify
 
 from tests.golden.todo_log import assert_as_recorded
-from tests.simulation import model
+from tests.simulation import beyond_one_deputy, model
 from tests.simulation.page import FaultError
 from tests.simulation.playing import Outcome, play, shrink
 from tests.simulation.story import CONTRADICTIONS, Story, all_pairs, draw
@@ -34,7 +34,8 @@ FOUND = {  # stories of faults that drawn offices have met
     "a feedback is taken back": "objections=five_days,start=late,slip=feedback_taken_back",
     "a second report is poor too": "after_poor=second_report,accounts=yes,luck=1",
 }
-FIXED = {"a town on paper": TOWN, **FOUND}
+PUBLIC_MATTERS = "announce=on_the_spot,opinions=poster,public_matters=yes,rectification=yes,deputies=6,deferral=yes"
+FIXED = {"a town on paper": TOWN, "public matters": PUBLIC_MATTERS, **FOUND}
 pytestmark = pytest.mark.once
 
 
@@ -99,8 +100,9 @@ def test_a_failing_story_shrinks_to_what_causes_the_fault():
     assert shrink(failed, 0, fails_for_namesakes) == failed
 
 
-def test_the_model_is_short_and_imports_only_the_standard_library():
-    source = Path(model.__file__).read_text(encoding="utf-8")
+@pytest.mark.parametrize("part", [model, beyond_one_deputy], ids=lambda part: part.__name__)
+def test_the_model_is_short_and_imports_only_the_standard_library(part):
+    source = Path(part.__file__).read_text(encoding="utf-8")
     nodes = list(ast.walk(ast.parse(source)))
     imported = {node.module for node in nodes if isinstance(node, ast.ImportFrom)}
     imported |= {alias.name for node in nodes if isinstance(node, ast.Import) for alias in node.names}

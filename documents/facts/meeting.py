@@ -9,8 +9,9 @@ from documents.facts.grid import NO_GRID, Grid
 from documents.placeholder import P
 from documents.statements import chair
 from documents.statements.ballot import NOTE_ON_RUN_OFF_BALLOT, note_on_ballot, who_votes
-from documents.statements.count import BLANK, BoxCount, Count, ballots, validity
+from documents.statements.count import BoxCount, Count, ballots, validity
 from documents.statements.result import blank_results, projects_chosen, results, the_rule, will_be_told
+from documents.statements.run_offs import run_off_name
 from documents.statements.script import passages
 from documents.statements.speeches import last_item, leaders_turn
 
@@ -159,7 +160,7 @@ class HostScript(OfMeeting, OralAndWritten):
         return "undecided" if self.is_way_open else "phone" if self.phone_only else "both" if self.by_phone else "paper"
 
     def _at(self, step: chair.StepKind, speaker: DeputyRow | None = None) -> str:
-        return chair.words_at(step, self, speaker, blank=BLANK)
+        return chair.words_at(step, self, speaker)
 
     @property
     def speaking(self) -> Annotated[tuple[DeputyRow, ...], P("口头述职代表", "deputies who speak, in order")]:
@@ -180,6 +181,14 @@ class HostScript(OfMeeting, OralAndWritten):
     @property
     def at_quorum(self) -> Annotated[str, P("开会主持词", "the chair's words at the opening")]:
         return self._at("quorum")
+
+    @property
+    def at_too_few(self) -> Annotated[str, P("人数不足主持词", "the chair's words if too few have come")]:
+        return chair.too_few(self)
+
+    @property
+    def run_off_name(self) -> Annotated[str, P("本次投票名称", "what this run-off is called, by its number")]:
+        return run_off_name(self.run_off_number)
 
     @property
     def at_scrutineers(self) -> Annotated[str, P("监票主持词", "the chair's words on the scrutineers")]:

@@ -50,11 +50,11 @@ Voting = Literal["paper", "phone", "both", "undecided"]
 ABOUT_SUBJECTS = frozenset({"report", "questions", "slips", "announce", "private", "close"})
 
 
-def words_at(step: StepKind, script: HostScript, speaker: DeputyRow | None = None, *, blank: str = "") -> str:
-    """The office's own line where it fits, else the usual one. `blank` stands for what is not known yet, on paper."""
+def words_at(step: StepKind, script: HostScript, speaker: DeputyRow | None = None) -> str:
+    """The office's own line where it fits, else the usual one. A blank stands for what is not known yet."""
     if script.continues and step in (within := _within_meeting(script)):
         return within[step]
-    said = _own_line(step, script, speaker, blank) or _usual(step, script, speaker)
+    said = _own_line(step, script, speaker) or _usual(step, script, speaker)
     if step != "slips":
         return said
     dropped = f"票上{in_a_row(script.dropped)}一栏不形成{script.round.words.vote}结果。" if script.dropped else ""
@@ -71,12 +71,12 @@ def _within_meeting(script: HostScript) -> dict[StepKind, str]:
         "quorum": f"{names}并列，现在进行{run_off}，从中选出{script.run_off_seats}{script.round.words.measure}，"
         f"以得票多者在前。{attendance(called, script.due, script.present or BLANK)}。",
         "scrutineers": f"{officers}不变，请就位。",
-        "close": f"{run_off}结束，会议继续进行。",
+        "close": "",
     }
 
 
-def _own_line(step: StepKind, script: HostScript, speaker: DeputyRow | None, blank: str) -> str:
-    """Nothing where it would say what does not happen, or names what is not known."""
+def _own_line(step: StepKind, script: HostScript, speaker: DeputyRow | None) -> str:
+    """Nothing where it would say what does not happen."""
     shared = script.round
     is_unusual = {
         "sign_in": script.is_item,
@@ -91,11 +91,11 @@ def _own_line(step: StepKind, script: HostScript, speaker: DeputyRow | None, bla
     places = {
         "title": script.title,
         "due": script.due,
-        "present": script.present or blank,
-        "names": "、".join(filter(None, (script.chief, script.scrutineers, script.tellers))) or blank,
+        "present": script.present or BLANK,
+        "names": "、".join(filter(None, (script.chief, script.scrutineers, script.tellers))) or BLANK,
         "name": "、".join(row.name for row in ([speaker] if speaker else script.reporting)),
         "minutes": shared.minutes or "",
-        "cast": blank if script.cast is None else script.cast,
+        "cast": BLANK if script.cast is None else script.cast,
         "count": len(script.reporting),
     }
     return fill(dict(script.own_lines).get(step, ""), places)
@@ -119,14 +119,13 @@ def _usual(step: StepKind, script: HostScript, speaker: DeputyRow | None) -> str
         case "report":
             return _call(script, speaker) if speaker else ""
         case "questions":
-            return _questions(shared, speaker)
+            return _questions(shared)
         case "slips":
             return _handing_out(script)
         case "open_vote":
             return _opening_of_vote(script)
         case "close_vote":
-            by_phone = f"手机已投{script.cast}票。" if script.cast else ""
-            return f"{by_phone}还有没投票的吗？（稍停）都投完了，投票结束。"
+            return "还有没投票的吗？（稍停）都投完了，投票结束。"
         case "count":
             if script.voting == "phone":
                 return "请监票人开启电子票箱计票。"
@@ -153,16 +152,13 @@ def before_the_meeting(title: str) -> str:
     return f"请各位到签到处签到后入座，{title}即将开始。"
 
 
-def too_few(shared: Round, due: int, present: int) -> str:
-    return f"本次会议{attendance(shared.voters.called, due, present)}，人数尚不足，请稍候。"
-
-
-def not_here(name: str) -> str:
-    return f"{name}尚未到会。"
+def too_few(script: HostScript) -> str:
+    called_off = "暂不进行票决" if script.is_item else "今天的会议不能举行，改期召开"
+    return f"（实到不足{script.quorum}人的，改读）到会人数不足规定人数，{called_off}，时间另行通知。"
 
 
 def void_round(words: Words) -> str:
-    return f"本轮{words.vote}作废，所投{words.ballot}不开箱。现在重新进行{words.vote}。"
+    return f"本轮{words.vote}无效，现在重新进行{words.vote}。"
 
 
 def closing_without_result(shared: Round) -> str:
@@ -219,12 +215,7 @@ def _officers(script: HostScript) -> str:
     if script.scrutineers or script.chief:
         posts = {"总监票人": script.chief, "监票人": script.scrutineers, "计票人": script.tellers}
     else:
-        two = f"{name}、{name}"
-        posts = {
-            "总监票人": name,
-            "监票人": two if shared.has_plan else name,
-            "计票人": two * (script.voting != "phone"),
-        }
+        posts = {"总监票人": name, "监票人": name, "计票人": f"{name}、{name}" * (script.voting != "phone")}
     proposed = "，".join(f"{names}担任{post}" for post, names in posts.items() if names)
     officers = "监票人、计票人" if posts["计票人"] else "监票人"
     return (
@@ -258,9 +249,9 @@ def _call(script: HostScript, speaker: DeputyRow) -> str:
             assert_never(kind)
 
 
-def _questions(shared: Round, speaker: DeputyRow | None) -> str:
+def _questions(shared: Round) -> str:
     words = shared.words
-    named = _as_spoken(speaker, shared) + words.title if speaker else words.subject
+    named = words.subject
     if shared.decides:
         asked = f"审议{named}"
     elif shared.by_voters:

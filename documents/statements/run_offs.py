@@ -31,7 +31,7 @@ def call_for_run_off(number: int) -> str:
 def run_off(held: RunOff) -> str:
     moot, name = "不再作为确定结果的依据。", run_off_name(held.number)
     if held.is_this:
-        return f"前次投票的结果已有更正，原并列情况已改变，本次再次投票{moot}"
+        return f"前次投票的结果已有更正，原并列情况已改变，本次{name}{moot}"
     votes = "、".join(f"{subject}得{count}票" for subject, count in sorted(held.votes, key=lambda each: -each[1]))
     votes = f"，{votes}" if votes else ""
     if held.is_moot:

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from itertools import groupby, pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
+from documents.statements.chair import closing_without_result, void_round
 from documents.statements.count import BLANK
 from documents.statements.result import projects_chosen
 from documents.statements.run_offs import call_for_run_off, run_off_name
@@ -90,7 +91,16 @@ def _parts(script: HostScript, order: tuple[str, ...]) -> Iterator[Passage]:
             calls = {each: script.at_pledge if each == "pledge" else script.at_leadership for each in run}
             heading = last_item(pledge="pledge" in calls, leadership=script.leaders_turn * ("leadership" in calls))
             yield from (Passage(heading, words="\n".join(calls.values())), Passage(direction="（讲话结束）"))
+    yield from _close(script)
+
+
+def _close(script: HostScript) -> Iterator[Passage]:
+    if script.continues:
+        yield Passage(direction=f"（{script.run_off_name}结束，接读会议的主持词）")
+        return
     yield Passage("结束", words=script.at_close)
+    if not script.issued:
+        yield Passage(direction=f"（如没有形成结果，改读）{closing_without_result(script.round)}")
 
 
 def _vote(script: HostScript) -> Iterator[Passage]:
@@ -106,8 +116,7 @@ def _result(script: HostScript) -> Iterator[Passage]:
     words = script.round.words
     yield Passage(direction="（监票人签字并报告后）", words=script.at_ballots)
     if not script.issued:
-        void = f"收回票数多于发出票数，本次{words.vote}无效，现在重新进行{words.vote}。"
-        yield Passage(direction=f"（如收回票数多于发出票数，改读）{void}")
+        yield Passage(direction=f"（如收回票数多于发出票数，或因故作废，改读）{void_round(words)}")
     if script.round.announced:
         handed = "（监票人将签字的结果报告单交主持人，照单逐一宣读）"
         yield Passage(f"宣布{words.vote}结果", direction=handed, words=script.at_result)

@@ -107,6 +107,7 @@ def buttons(here: Hall, clerk: HTTP) -> Iterator[tuple[str, float]]:
         yield press("start the clock", "start_clock", place.order)
         yield press("stop the clock", "stop_clock", place.order)
         yield step(f"report:{place.order}")
+    yield step("questions")
     yield press("everybody has drawn", "hand_out_slips")
     yield step("slips")
     first, second = here.poll.officers.order_by("pk")[:2]

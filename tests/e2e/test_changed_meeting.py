@@ -33,5 +33,5 @@ def test_the_clerk_is_led_through_changed_plans(settings, tmp_path, people, desk
     page.get_by_label("发言内容").fill("多走访选民")
     clerk.presses("开始计时")
     expect(page.get_by_label("发言内容")).to_have_value("多走访选民")
-    clerk.presses(f"{here.assessments[1]}述职评议完毕，继续").sees("分发测评票")
+    clerk.presses(f"{here.assessments[1]}述职完毕，继续").presses("评议和提问结束").sees("分发测评票")
     assert Remark.objects.get().text == "多走访选民"

@@ -132,7 +132,9 @@ def test_trial_slips_that_are_shown_once_are_not_lost_on_a_slow_line(here: Hall,
     clerk.page.goto("about:blank")  # the run sheet would load again with each step below
     here.meeting = Meeting.with_practice.get(practice_of=here.meeting)
     path = f"/meetings/{here.meeting.code}/"
-    here.arrive().do("sign_in", "quorum", "scrutineers", "box", "report:1", "report:2").hand_out().do("slips")
+    here.arrive().do("sign_in", "quorum", "scrutineers", "box", "report:1", "report:2", "questions").hand_out().do(
+        "slips"
+    )
 
     # the answer is on its way for three seconds, while the page asks every second whether the meeting has gone on
     def slowly(route: Route) -> None:

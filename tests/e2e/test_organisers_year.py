@@ -195,10 +195,6 @@ def leads_to_the_vote(clerk: Visitor) -> None:
     clerk.presses("登记这些人员").sees("已登记")
     goes_on(clerk, 2)
     clerk.presses("开始计时")
-    clerk.page.locator("summary", has_text="记录发言").click()
-    clerk.page.get_by_label("发言内容").fill(ENOUGH)
-    clerk.page.get_by_label("意见性质").last.select_option(label="履职问题")
-    clerk.presses("存入发言记录").sees(ENOUGH)
     clerk.presses("述职结束，停止计时")
     goes_on(clerk, 1)
     meeting = Meeting.objects.get()
@@ -207,7 +203,13 @@ def leads_to_the_vote(clerk: Visitor) -> None:
         start_clock(agenda_item=place, by=by)
         stop_clock(agenda_item=place, by=by)
         do_step(meeting=meeting, step=f"report:{place.order}", by=by)
-    clerk.presses("到会人员均已签名领票")  # the page has followed the meeting by itself
+    clerk.page.locator("summary", has_text="记录发言").click()  # the page has followed the meeting by itself
+    clerk.page.locator("[name=agenda_item]").select_option("1")
+    clerk.page.get_by_label("发言内容").fill(ENOUGH)
+    clerk.page.get_by_label("意见性质").last.select_option(label="履职问题")
+    clerk.presses("存入发言记录").sees(ENOUGH)
+    goes_on(clerk, 1)
+    clerk.presses("到会人员均已签名领票")
     goes_on(clerk, 1)
     confirms_with_pins(clerk, 2)
 

@@ -96,6 +96,7 @@ def test_a_meeting_by_phone_from_its_opening_to_the_wall(desk, people, signed_in
     clerk.writes("总监票人", "简票").page.get_by_label("监票人", exact=True).click()
     clerk.page.keyboard.type("王兰")
     clerk.chooses("没有近亲属关系").presses("监票人、计票人已通过").presses("全部述职完毕")
+    clerk.presses("评议和提问结束")
     clerk.writes("领票人数", "29").presses("分发完毕")
     confirm("开始投票")
     for slip in list(printed.secrets)[:29]:

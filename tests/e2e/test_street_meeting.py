@@ -80,6 +80,7 @@ def leads_to_the_vote(clerk):
         press(clerk, "停止计时")
         with page.expect_navigation():
             page.locator("#step-form button.primary").click()
+    press(clerk, "评议和提问结束")
     press(clerk, "分发完毕")
     confirm(clerk, "开始投票")
 

@@ -34,6 +34,13 @@ class BallotDoesNotFit(Refusal):
     why = "%(error)s"
 
 
+class ResultNotRead(Refusal):
+    code = "meeting.result_not_read"
+    what = _("The run-off cannot begin yet.")
+    why = _("The chair has not read out the result of the vote before it.")
+    now = _("Finish that step on the run sheet. The run-off is offered next.")
+
+
 class NothingToAdd(Refusal):
     code = "meeting.nothing_to_add"
     what = _("No further vote was added.")

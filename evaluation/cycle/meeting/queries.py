@@ -30,7 +30,7 @@ from evaluation.cycle.meeting.requirements.attendance import Attendance, Person,
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
 from evaluation.cycle.meeting.requirements.quorum import fewest_by_law, fewest_by_rule, has_halls
 from evaluation.cycle.meeting.states import ClockState, MeetingState, Presence, VotingBy
-from evaluation.cycle.meeting.steps import Step, shortened, steps_of
+from evaluation.cycle.meeting.steps import Step, shortened, steps_of, without_passed
 from evaluation.cycle.meeting.tellers import open_to_teller
 from evaluation.cycle.plan.models import SECOND_REPORTS, Assessment, Plan
 from evaluation.cycle.plan.on_paper import has_reports_on_paper
@@ -275,7 +275,7 @@ def steps_for(meeting: Meeting, orders: Iterable[int] | None = None) -> list[Ste
     rules = rules_of(meeting)
     places = list(orders) if orders is not None else list(meeting.deputies.values_list("order", flat=True))
     every = steps_of(rules.sequence, places, rules.announce, leadership=rules.leadership_remarks)
-    return shortened(every, with_speeches=not meeting.plan.is_single_meeting) if is_short(meeting) else every
+    return without_passed(shortened(every) if is_short(meeting) else every, done_steps(meeting))
 
 
 def is_absent(item: AgendaItem) -> bool:

@@ -3,7 +3,7 @@
 Around the plan's own sequence (听取述职报告, 评议或提问, 民主测评, 领导点评) stand the steps of every vote.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Literal
 
@@ -41,7 +41,6 @@ class Step:
 
     kind: str
     order: int = 0
-    with_questions: bool = False
 
     @property
     def key(self) -> str:
@@ -72,26 +71,27 @@ def steps_of(sequence: Sequence[str], orders: Iterable[int], announce: Announce,
     return [Step(SIGN_IN), Step(QUORUM), Step(SCRUTINEERS), Step(BOX), *body, Step(CLOSE)]
 
 
-def shortened(every: Iterable[Step], *, with_speeches: bool = False) -> list[Step]:
-    """The short run sheet: the check-in also checks the quorum, and the opening the box.
+def shortened(every: Iterable[Step]) -> list[Step]:
+    """The short run sheet: the check-in also checks the quorum, and the opening the box."""
+    return [step for step in every if step.kind not in {QUORUM, BOX}]
 
-    `with_speeches`: the questions and speeches that a plan foresees keep their steps.
-    """
-    dropped = {QUORUM, BOX} if with_speeches else {QUORUM, BOX, QUESTIONS, *SPEECHES}
-    return [step for step in every if step.kind not in dropped]
+
+def without_passed(every: Sequence[Step], done: Collection[str]) -> list[Step]:
+    """Leave out questions and speeches that have no record although the meeting has gone on beyond them."""
+    reached = max((place for place, step in enumerate(every) if step.key in done), default=0)
+    return [
+        step
+        for place, step in enumerate(every)
+        if place > reached or step.key in done or step.kind not in {QUESTIONS, *SPEECHES}
+    ]
 
 
 def _body(sequence: Sequence[str], places: list[int], announce: Announce) -> Iterator[Step]:
-    for index, part in enumerate(sequence):
-        follows = sequence[index + 1] if index + 1 < len(sequence) else ""
-        came_before = sequence[index - 1] if index else ""
+    for part in sequence:
         if part == REPORT:
-            # questions right after the report are asked deputy by deputy, while the hall still remembers it
-            yield from (Step(REPORT, order, with_questions=follows == QUESTIONS) for order in places)
-        elif part == QUESTIONS and came_before != REPORT:
-            yield from (Step(QUESTIONS, order, with_questions=True) for order in places)
+            yield from (Step(REPORT, order) for order in places)
         elif part == "vote":
             outcome = Step(ANNOUNCE if announce == "on_the_spot" else PRIVATE)
             yield from (Step(SLIPS), Step(OPEN_VOTE), Step(CLOSE_VOTE), Step(COUNT), Step(CERTIFY), outcome)
-        elif part in SPEECHES:
+        elif part in {QUESTIONS, *SPEECHES}:
             yield Step(part)

@@ -23,7 +23,8 @@ PLACEHOLDERS, fill, unknown_placeholders = own_lines.PLACEHOLDERS, own_lines.fil
 def _example(kind: chair.StepKind) -> str:
     """The usual words at a made-up meeting that votes on paper."""
     script = cast("HostScript", sample("host_script"))
-    return chair.words_at(kind, replace(script, by_phone=False, guests=""), script.reporting[0])
+    speaker = script.reporting[0] if kind == steps.REPORT else None
+    return chair.words_at(kind, replace(script, by_phone=False, guests=""), speaker)
 
 
 _usual = lazy(_example, str)
@@ -56,7 +57,7 @@ WORDING = {
     ),
     steps.REPORT: Wording(_("Deputy's report"), _("%(name)s has finished: continue"), _usual("report")),
     steps.QUESTIONS: Wording(
-        _("Questions to a deputy"), _("No more questions for %(name)s: continue"), _usual("questions")
+        _("Questions and comments"), _("No more questions: continue"), _usual("questions"), _("Questions and comments")
     ),
     steps.SLIPS: Wording(_("Issuing slips"), _("Finish issuing slips"), _usual("slips"), _("Slips are being issued")),
     steps.OPEN_VOTE: Wording(
@@ -98,8 +99,6 @@ def step_label(step: Step, name: str = "") -> str:
     """The step in words; `name` is the deputy's where one is meant."""
     if step.kind == steps.REPORT:
         return gettext("Report: %(name)s") % {"name": name or step.order}
-    if step.kind == steps.QUESTIONS:
-        return gettext("Questions: %(name)s") % {"name": name or step.order}
     return str(WORDING[step.kind].label)
 
 

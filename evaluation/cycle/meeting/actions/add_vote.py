@@ -5,6 +5,7 @@ from datetime import datetime
 
 from django.utils import timezone
 
+from documents.statements.run_offs import run_off_name
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting import steps
@@ -15,13 +16,13 @@ from evaluation.cycle.meeting.actions.roll import organiser
 from evaluation.cycle.meeting.actions.run_sheet import do_step
 from evaluation.cycle.meeting.actions.vote import call_vote
 from evaluation.cycle.meeting.attendees.invitees import Invitee
-from evaluation.cycle.meeting.count.joint import group_counts, open_ties
-from evaluation.cycle.meeting.errors import NothingToAdd
+from evaluation.cycle.meeting.count.joint import group_counts, open_ties, run_offs_of
+from evaluation.cycle.meeting.errors import NothingToAdd, ResultNotRead
 from evaluation.cycle.meeting.models import DETAIL_NAMES, NUMBERED, AgendaItem, Attendee, Meeting
 from evaluation.cycle.meeting.queries import attendance_of, open_step, poll_of, rated_on
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.meeting.run_sheet.checks import unmet
-from evaluation.cycle.meeting.run_sheet.run_offs import WITHIN
+from evaluation.cycle.meeting.run_sheet.run_offs import WITHIN, awaits_announcement
 from evaluation.cycle.meeting.states import MeetingState, VotingBy
 from evaluation.cycle.meeting.transitions import ADD_VOTE
 from voting.actions.enrol_officer import carry_officers
@@ -45,7 +46,7 @@ def add_vote(
     """The meeting of this group of the plan, with so many voters; without a group, the run-off for an open tie.
 
     within  a run-off takes over attendance and officers, if the meeting is still under way
-    Raises NothingToAdd.
+    Raises NothingToAdd, ResultNotRead.
     """
     if meeting.adds_to_id:
         raise NothingToAdd
@@ -72,9 +73,12 @@ def _run_off(first: Meeting, by: Membership) -> Meeting:
     tie = next(iter(open_ties(first)), None)
     if tie is None:
         raise NothingToAdd
+    if awaits_announcement(first):
+        raise ResultNotRead
     tied = list(rated_on(first).filter(assessment__code__in=tie.codes))
     kept = {name: getattr(first, name) for name in ("voting_by", "voters_expected", *DETAIL_NAMES, "electorate")}
-    added = _meeting(first, "再次投票", tied, run_off_seats=tie.seats, starts_at=_run_off_time(first), **kept)
+    name = run_off_name(len(run_offs_of(first)) + 1)
+    added = _meeting(first, name, tied, run_off_seats=tie.seats, starts_at=_run_off_time(first), **kept)
     Attendee.objects.bulk_create(expected_again(person, added) for person in first.attendees.all())
     if not attendance_of(added).due:  # only its tally was entered
         added.voting_by = VotingBy.PAPER

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from documents.facts.base import OfRound
 from documents.statements.count import correction
-from documents.statements.run_offs import RunOff, run_off
+from documents.statements.run_offs import RunOff, run_off, run_off_name
 from documents.statements.shortfalls import Shortfall, decided, with_roles
 from evaluation.cycle.meeting.count.joint import (
     added_to,
@@ -18,6 +18,7 @@ from evaluation.cycle.meeting.count.joint import (
     joint_count,
     moot_run_offs,
     own_standings,
+    run_off_number,
     run_offs_of,
     shortfalls_of,
     signed_count,
@@ -192,4 +193,4 @@ def with_meetings_aftermath[WithResults: OfRound](
 
 
 def _box(box: Meeting, meeting: Meeting) -> str:
-    return "" if box == meeting else box.voter_group or "再次投票"
+    return "" if box == meeting else box.voter_group or run_off_name(run_off_number(box))

@@ -73,6 +73,12 @@ def added_to(first: Meeting) -> list[Meeting]:
     return list(first.additions.exclude(state=MeetingState.CANCELLED).select_related("plan").order_by("pk"))
 
 
+def run_off_number(meeting: Meeting) -> int:
+    """Return the place of a run-off among those of its meeting, from 1."""
+    earlier = run_offs_of(meeting.adds_to) if meeting.adds_to and meeting.run_off_seats else []
+    return 1 + sum(vote.pk < meeting.pk for vote in earlier)
+
+
 def run_offs_of(first: Meeting) -> list[Meeting]:
     """Return them in the order in which they were called. Their place in it, from 1, is their number."""
     return [meeting for meeting in added_to(first) if meeting.run_off_seats]

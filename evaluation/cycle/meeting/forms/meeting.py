@@ -17,6 +17,7 @@ from evaluation.cycle.meeting.attendees.guests import guests_in
 from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import DETAIL_NAMES, Attendee, Meeting, on_agenda
 from evaluation.cycle.meeting.precedent import propose_again
+from evaluation.cycle.meeting.queries import agenda_items
 from evaluation.cycle.meeting.recorded import proposed_title
 from evaluation.cycle.meeting.states import Capacity, Presence, RemarkKind
 from evaluation.cycle.opinion.states import DECIDED, Nature
@@ -238,8 +239,14 @@ class StepRemarkForm(RemarkForm):
 
     use_required_attribute = False
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        agenda = {str(item.order): item for item in agenda_items(meeting)}
+        choices = [(order, item.subject.name) for order, item in agenda.items()]
+        self.fields["agenda_item"] = forms.TypedChoiceField(
+            label=_("About"), choices=[("", "—")] * (len(choices) > 1) + choices, coerce=agenda.__getitem__
+        )
+        self.order_fields(["agenda_item"])
         for field in self.fields.values():
             field.widget.attrs["form"] = "step-form"
 

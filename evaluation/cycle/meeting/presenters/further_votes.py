@@ -7,6 +7,7 @@ from evaluation.cycle.meeting.count.joint import Tie, group_counts, moot_run_off
 from evaluation.cycle.meeting.count.shortfalls import GroupCount
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import agenda_of, rules_of
+from evaluation.cycle.meeting.run_sheet.run_offs import awaits_announcement
 
 
 class FurtherVotes:
@@ -37,6 +38,10 @@ class FurtherVotes:
     @cached_property
     def tie(self) -> Tie | None:
         return None if self.meeting.adds_to_id else next(iter(open_ties(self.meeting)), None)
+
+    @property
+    def may_run_off(self) -> bool:
+        return not awaits_announcement(self.meeting)
 
     @property
     def tied(self) -> str:

@@ -11,7 +11,7 @@ from evaluation.cycle.meeting.models import AgendaItem, Meeting
 from evaluation.cycle.meeting.presenters.clock import Clock
 from evaluation.cycle.meeting.presenters.counted_script import open_call
 from evaluation.cycle.meeting.presenters.outcome import to_announce
-from evaluation.cycle.meeting.presenters.script import sentence
+from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import agenda_of, done_steps, rules_of, steps_for
 from evaluation.cycle.meeting.run_sheet.checks import Check, checks_for
 from evaluation.cycle.meeting.states import HELD, NOT_OVER, ClockState

@@ -1,16 +1,12 @@
-"""What the chair's words are made from, and those of one step. The words are in `documents.statements.chair`."""
+"""What the chair's words are made from. The words are in `documents.statements.chair`."""
 
-from dataclasses import replace
-from typing import Any, cast
+from typing import Any
 
 from documents.facts import HostScript
-from documents.facts.words import words_of
 from documents.speaking import in_chinese
-from documents.statements import chair
-from documents.statements.own_lines import fill
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.attendees.departures import misprint_of
-from evaluation.cycle.meeting.count.joint import run_offs_of
+from evaluation.cycle.meeting.count.joint import run_off_number
 from evaluation.cycle.meeting.count.shortfalls import accepted, decided_at, low_turnout_in_hall
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.chair import chair_comments
@@ -27,13 +23,10 @@ from evaluation.cycle.meeting.proceedings.paper_facts import (
 )
 from evaluation.cycle.meeting.proceedings.spelling import officer_names
 from evaluation.cycle.meeting.queries import (
-    agenda_of,
     attendance_of,
-    cast_and_issued,
     enough_present,
     fewest_present,
     host_words,
-    is_absent,
     is_short,
     poll_of,
     rules_of,
@@ -41,13 +34,9 @@ from evaluation.cycle.meeting.queries import (
 )
 from evaluation.cycle.meeting.run_sheet.run_offs import continues_meeting
 from evaluation.cycle.meeting.states import VotingBy
-from evaluation.cycle.meeting.steps import Step
-from evaluation.cycle.plan.papers.facts import deputy_row, vocabulary_of
-from voting.states import Role, State
+from voting.states import Role
 
 Facts = dict[str, Any]
-# steps that a void round stops at
-VOTING = frozenset({steps.SLIPS, steps.OPEN_VOTE, steps.CLOSE_VOTE, steps.COUNT, steps.CERTIFY})
 
 
 def script_of(meeting: Meeting) -> HostScript:
@@ -60,7 +49,7 @@ def script_of(meeting: Meeting) -> HostScript:
     )
     with in_chinese():
         own = own_line(meeting)
-    is_accepted, number = _is_accepted(meeting), _run_off_number(meeting)
+    is_accepted, number = is_accepted_in_hall(meeting), run_off_number(meeting)
     return HostScript(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         **_way_of_voting(meeting),
@@ -93,12 +82,7 @@ def script_of(meeting: Meeting) -> HostScript:
     )
 
 
-def _run_off_number(meeting: Meeting) -> int:
-    earlier = run_offs_of(meeting.adds_to) if meeting.adds_to and meeting.run_off_seats else []
-    return 1 + sum(vote.pk < meeting.pk for vote in earlier)
-
-
-def _is_accepted(meeting: Meeting) -> bool:
+def is_accepted_in_hall(meeting: Meeting) -> bool:
     """Whether too few are here, and the officers have decided to go on."""
     short = low_turnout_in_hall(meeting)
     return short is not None and not short.by_law and short.key in accepted(decided_at(meeting))
@@ -124,38 +108,3 @@ def _commenting_leader(meeting: Meeting) -> Facts:
     """Whom the office named; otherwise it is taken to be the chairman."""
     leader = with_post(meeting, meeting.commenting_leader.removesuffix("同志"))
     return {"leader": leader, "host_comments": chair_comments(meeting)} if leader else {}
-
-
-def sentence(meeting: Meeting, step: Step) -> str:
-    """The chair's words for a step, in Chinese whoever reads them."""
-    if step.kind == steps.SIGN_IN:  # asked again at every arrival, so without the queries of the others
-        own = host_words(meeting.plan.congress_id).get(step.kind, "")
-        return fill(own, {"title": meeting.title}) or chair.before_the_meeting(meeting.title)
-    if void := void_words(meeting, step):
-        return void
-    script, figures, poll = script_of(meeting), attendance_of(meeting), poll_of(meeting)
-    item = agenda_of(meeting).filter(order=step.order).first() if step.order else None
-    opens = step.kind == (steps.SCRUTINEERS if is_short(meeting) else steps.QUORUM)
-    if opens and not (enough_present(meeting, figures) or _is_accepted(meeting)):
-        return chair.too_few(script.round, figures.due, figures.present)
-    if item and step.kind == steps.REPORT and is_short(meeting) and not meeting.practice and is_absent(item):
-        return chair.not_here(item.subject.name)
-    if step.kind == steps.CLOSE and not meeting.practice and (poll is None or poll.state == State.VOID):
-        return chair.closing_without_result(script.round)
-    script = replace(script, present=figures.present, cast=cast_and_issued(poll)[0])
-    # the short run sheet has no steps of their own for the opening and the box
-    kinds = (
-        (steps.QUORUM, step.kind, steps.BOX) if step.kind == steps.SCRUTINEERS and is_short(meeting) else [step.kind]
-    )
-    if script.continues and step.kind == (steps.SLIPS if is_short(meeting) else steps.BOX):
-        kinds = [steps.QUORUM, steps.SCRUTINEERS, *dict.fromkeys((steps.BOX, step.kind))]  # not yet said
-    speaker = deputy_row(item.assessment) if item else None
-    return "\n".join(chair.words_at(cast("chair.StepKind", kind), script, speaker) for kind in kinds)
-
-
-def void_words(meeting: Meeting, step: Step) -> str:
-    """What host and wall say where a void round stopped the vote; else empty."""
-    poll = poll_of(meeting) if step.kind in VOTING else None
-    if poll is None or poll.state != State.VOID:
-        return ""
-    return chair.void_round(words_of(vocabulary_of(meeting.plan)))

@@ -17,7 +17,7 @@ from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.announcement import Ballots, ResultPage, ballots_of, joint_ballots, pages_of
 from evaluation.cycle.meeting.presenters.clock import Clock
 from evaluation.cycle.meeting.presenters.outcome import outcomes_to_read, recorded_outcomes, to_announce
-from evaluation.cycle.meeting.presenters.script import sentence, void_words
+from evaluation.cycle.meeting.presenters.step_words import private_words, void_words
 from evaluation.cycle.meeting.queries import (
     agenda_of,
     attendance_of,
@@ -142,10 +142,9 @@ def _speech(meeting: Meeting, step: Step) -> Scene:
     agenda = list(agenda_of(meeting))
     number = next(index for index, item in enumerate(agenda, start=1) if item.order == step.order)
     item, later = agenda[number - 1], agenda[number : number + 1]
-    asking = step.kind == steps.QUESTIONS or (step.with_questions and item.clock == ClockState.DONE)
-    waits = item.clock == ClockState.WAITING and step.kind == steps.REPORT
-    doing = _("Questions and comments") if asking else (_("Next to report") if waits else _("Reporting now"))
-    if item.written and not asking:
+    waits = item.clock == ClockState.WAITING
+    doing = _("Next to report") if waits else _("Reporting now")
+    if item.written:
         doing = item.assessment.get_delivery_display()
     elif waits and not meeting.practice and is_absent(item):
         doing = _("Not here yet")
@@ -155,7 +154,7 @@ def _speech(meeting: Meeting, step: Step) -> Scene:
         number=number,
         count=len(agenda),
         after=later[0].subject.name if later else "",
-        clock=None if asking or item.written else Clock.of(item, rules_of(meeting).minutes_limit),
+        clock=None if item.written else Clock.of(item, rules_of(meeting).minutes_limit),
     )
     return Scene("speech", doing, speaker=speaker)
 
@@ -171,7 +170,7 @@ def _vote(meeting: Meeting, _step: Step) -> Scene:
 def _after_the_vote(meeting: Meeting, done: Iterable[str]) -> Scene | None:
     """The page that the clerk has turned to, from the announcement to the end; the whole table if it was none."""
     if steps.PRIVATE in done:
-        return Scene("words", sentence(meeting, Step(steps.PRIVATE)), is_chairs=True)
+        return Scene("words", private_words(meeting), is_chairs=True)
     if not meeting.wall_page and steps.ANNOUNCE not in done:
         return None
     outcomes = to_announce(meeting)
@@ -187,7 +186,6 @@ def _after_the_vote(meeting: Meeting, done: Iterable[str]) -> Scene | None:
 # steps at which the wall shows more than words
 _SCENES: dict[str, Callable[[Meeting, Step], Scene]] = {
     steps.REPORT: _speech,
-    steps.QUESTIONS: _speech,
     steps.CLOSE_VOTE: _vote,
-    steps.PRIVATE: lambda meeting, step: Scene("words", sentence(meeting, step), is_chairs=True),
+    steps.PRIVATE: lambda meeting, _step: Scene("words", private_words(meeting), is_chairs=True),
 }

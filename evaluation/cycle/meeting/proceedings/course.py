@@ -14,7 +14,6 @@ from evaluation.cycle.meeting.proceedings.paper_facts import with_post
 from evaluation.cycle.meeting.proceedings.spelling import respelling
 from evaluation.cycle.meeting.queries import (
     agenda_items,
-    agenda_of,
     done_steps,
     is_absent,
     is_short,
@@ -91,6 +90,8 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
             skipped.append(ReasonRow(name=name, reason=respell(reason)))
         elif kind in done and kind != steps.LEADERSHIP and not is_minuted:
             speeches.append(SpeechRow(kind))
+    if reason := _skipped(done.get(steps.QUESTIONS)):
+        skipped.append(ReasonRow(name="评议和提问", reason=respell(reason)))
     deferred = [about for about in gone if about.participation == Participation.DEFERRED]
     return {
         "reporting": tuple(spoke),
@@ -142,8 +143,8 @@ def _discussion(meeting: Meeting, done: Mapping[str, StepDone]) -> str:
     """Return what is known of questions and comments: "held", "foreseen", or nothing if they were all skipped."""
     if meeting.adds_to_id or steps.QUESTIONS not in rules_of(meeting).sequence:
         return ""
-    turns = (done.get(Step(steps.QUESTIONS, item.order).key) for item in agenda_of(meeting))
-    if taken := [turn for turn in turns if turn]:
+    # a stored meeting can have a step of questions for each deputy
+    if taken := [turn for key, turn in done.items() if key.partition(":")[0] == steps.QUESTIONS]:
         return "" if all(map(_skipped, taken)) else "held"
     return "foreseen"
 

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from dataclasses import asdict, dataclass, replace
 
+from django.db.models import Count
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -175,7 +176,7 @@ def _speech(meeting: Meeting, step: Step) -> Iterator[Check]:
     agenda_item = agenda_of(meeting).filter(order=step.order).first()
     if agenda_item is None:
         return
-    if step.kind == steps.REPORT and not agenda_item.written:
+    if not agenda_item.written:
         away = line_of(agenda_item.assessment, meeting.attendees.filter(presence=Presence.LEAVE))
         if away is not None:
             text = _("%(name)s is excused (%(reason)s). Change to a written report, or skip this step")
@@ -189,10 +190,11 @@ def _speech(meeting: Meeting, step: Step) -> Iterator[Check]:
         spoken = _("%(name)s spoke for %(minutes)s min %(seconds)s s")
         text = spoken if done else _("%(name)s: speaking time not recorded yet")
         yield Check(text % used, met=done, blocks=False)
-    if step.with_questions:
-        count = agenda_item.remarks.count()
-        text = _("Questions and comments recorded: %(count)s")
-        yield Check(text % {"count": count}, met=count > 0, blocks=False)
+
+
+def _questions(meeting: Meeting, _step: Step) -> Iterator[Check]:
+    count = meeting.deputies.aggregate(count=Count("remarks"))["count"]
+    yield Check(_("Questions and comments recorded: %(count)s") % {"count": count}, met=count > 0, blocks=False)
 
 
 def _slips(meeting: Meeting, _step: Step) -> Iterator[Check]:
@@ -335,7 +337,7 @@ _CHECKS: dict[str, Checker] = {
     steps.SCRUTINEERS: _scrutineers,
     steps.BOX: _box,
     steps.REPORT: _speech,
-    steps.QUESTIONS: _speech,
+    steps.QUESTIONS: _questions,
     steps.SLIPS: _slips,
     steps.OPEN_VOTE: _open_vote,
     steps.CLOSE_VOTE: _close_vote,

@@ -84,26 +84,26 @@ def _reload(request: MemberRequest, sheet: str) -> dict[str, str]:
 
 @require_POST
 def do_step(request: MemberRequest, code: str) -> HttpResponse:
-    """A remark that was typed and not saved yet is saved with the step."""
+    """A remark that was typed and not saved yet is saved with the step. With `stay`, only that is saved."""
     meeting, step = meeting_of(request, code, DO_STEP), request.POST.get("step", "")
-    remark = StepRemarkForm(request.POST)
-    order = step.partition(":")[2]
-    about = (
-        meeting.deputies.filter(order=order[:LONGEST_NUMBER]).first() if order.isdecimal() and remark.typed else None
-    )
+    remark = StepRemarkForm(request.POST, meeting=meeting)
+    # Enter in the field for skipping presses the first button, which is the one that stays
+    stays = "stay" in request.POST and (remark.typed or not request.POST.get("skipped"))
+    has_remark = step == steps.QUESTIONS and (remark.typed or stays)
     speech = StepSpeechForm(request.POST)
     has_speech = step in steps.SPEECHES and speech.typed
-    typed: dict[str, Form] = {"remark_form": remark} if about else {"speech_form": speech} if has_speech else {}
+    typed: dict[str, Form] = {"remark_form": remark} if has_remark else {"speech_form": speech} if has_speech else {}
 
     @transaction.atomic
     def do(*, skipped: str, by: Membership) -> None:
         if "skip" in request.POST and not skipped:
             raise ReasonMissing
-        if about:
-            run_sheet_actions.add_remark(agenda_item=about, by=by, **remark.cleaned_data)
+        if has_remark:
+            run_sheet_actions.add_remark(by=by, **remark.cleaned_data)
         if has_speech:
             run_sheet_actions.add_speech(meeting=meeting, by=by, **speech.cleaned_data)
-        run_sheet_actions.do_step(meeting=meeting, step=step, skipped=skipped, by=by)
+        if not stays:
+            run_sheet_actions.do_step(meeting=meeting, step=step, skipped=skipped, by=by)
 
     return SHEET.press(
         request,

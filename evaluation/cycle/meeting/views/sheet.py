@@ -28,7 +28,7 @@ from evaluation.cycle.meeting.forms.short_run_sheet import (
 )
 from evaluation.cycle.meeting.forms.speeches import StepSpeechForm
 from evaluation.cycle.meeting.live import version_shown
-from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.models import Meeting, Remark
 from evaluation.cycle.meeting.presenters.acting import acting_at
 from evaluation.cycle.meeting.presenters.announcement import announcement_of
 from evaluation.cycle.meeting.presenters.changes import changes_of, printed_ballots
@@ -45,6 +45,7 @@ from evaluation.cycle.meeting.queries import (
     poll_of,
 )
 from evaluation.cycle.meeting.run_sheet.checks import TWO_ENTRIES, tellers_missing
+from evaluation.cycle.meeting.run_sheet.run_offs import awaits_announcement
 from evaluation.cycle.meeting.transitions import AGREE_SCRUTINEERS, CALL_VOTE, DO_STEP
 from evaluation.cycle.meeting.views.common import Page, meeting_of
 from evaluation.cycle.plan.actions.assessments import rejoin_round
@@ -158,7 +159,8 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "dismissable": dismissable(poll) if poll and leads and kind in WITH_OFFICERS and not meeting.practice else [],
         "is_final": kind in steps.NEVER_UNDONE - {steps.CLOSE} and not meeting.practice,
         "acting": acting_at(meeting, poll) if kind == steps.SCRUTINEERS else [],
-        "remark_form": StepRemarkForm(),
+        "remark_form": StepRemarkForm(meeting=meeting) if kind == steps.QUESTIONS else None,
+        "remarks": _remarks_at(meeting) if kind == steps.QUESTIONS else [],
         "speech_form": StepSpeechForm(initial={"kind": kind}) if kind in steps.SPEECHES else None,
         "speeches": meeting.speeches.filter(kind=kind),
         "printed_ballots": printed_ballots(meeting, poll),
@@ -170,7 +172,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "links": _links(poll.code) if poll else {},
         "printings": printings(poll) if poll and kind not in BEFORE_SCRUTINEERS else [],
         "announcement": announcement_of(meeting) if kind in ON_THE_WALL else None,
-        "offers_run_off": leads and sheet.now is not None and sheet.now.calls_run_off and bool(open_ties(meeting)),
+        "offers_run_off": leads and _offers_run_off(meeting, sheet),
         "result_sheet": _result_sheet(meeting, poll),
         "to_confirm": _to_confirm(poll, kind) if leads and not meeting.practice else [],
     }
@@ -215,6 +217,16 @@ def recount_form(poll: Poll | None, data: Mapping[str, str] | None = None) -> Pa
     counted = {"issued": poll.paper_issued, "returned": poll.paper_returned}
     officers = list(poll.officers.filter(role__in=WATCHING))
     return PaperCountForm(data, officers=officers, two=False, initial=counted, prefix="recount")
+
+
+def _offers_run_off(meeting: Meeting, sheet: Sheet) -> bool:
+    is_called = sheet.now is not None and sheet.now.calls_run_off
+    return is_called and bool(open_ties(meeting)) and not awaits_announcement(meeting)
+
+
+def _remarks_at(meeting: Meeting) -> list[Remark]:
+    remarks = Remark.objects.filter(agenda_item__meeting=meeting)
+    return list(remarks.select_related("agenda_item__assessment__mandate__deputy"))
 
 
 def _result_sheet(meeting: Meeting, poll: Poll | None) -> str:

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_POST, require_safe
 from documents.forms.stale_pages import remember
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.meeting.actions import run_sheet
-from evaluation.cycle.meeting.forms.meeting import AnswerForm, RemarkForm, StepRemarkForm
+from evaluation.cycle.meeting.forms.meeting import AnswerForm, RemarkForm
 from evaluation.cycle.meeting.forms.speeches import SpeechForm, StepSpeechForm
 from evaluation.cycle.meeting.models import AgendaItem, Meeting
 from evaluation.cycle.meeting.queries import agenda_of
@@ -29,7 +29,6 @@ from evaluation.cycle.meeting.transitions import (
     AtMeeting,
 )
 from evaluation.cycle.meeting.views.common import Page, meeting_of
-from evaluation.cycle.meeting.views.running import do_step
 from evaluation.cycle.meeting.views.sheet import SHEET, pressed_there
 from evaluation.cycle.plan.states import PlanState
 
@@ -82,14 +81,9 @@ def minutes(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def add_remark(request: MemberRequest, code: str, order: int) -> HttpResponse:
-    """From the run sheet or the minutes; what was typed comes back below its deputy."""
+    """From the minutes; what was typed comes back below its deputy."""
     item, form = _item(request, code, order, ADD_REMARK), RemarkForm(request.POST)
     do = partial(run_sheet.add_remark, agenda_item=item)
-    if pressed_there(request):
-        form = StepRemarkForm(request.POST)
-        if request.POST.get("skipped") and not form.typed:  # Enter in that field presses this button
-            return do_step(request, code)
-        return SHEET.press(request, code, do, form, remark_form=form)
     return MINUTES.press(request, code, do, form, typed_for=str(order))
 
 

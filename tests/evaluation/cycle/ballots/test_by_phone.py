@@ -17,7 +17,7 @@ from evaluation.cycle.meeting.actions.vote_steps import (
 from evaluation.cycle.meeting.errors import OthersNotCounted
 from evaluation.cycle.meeting.presenters.announcement import announcement_of
 from evaluation.cycle.meeting.presenters.outcome import outcomes_of, to_announce
-from evaluation.cycle.meeting.presenters.script import sentence
+from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.steps import Step
 from evaluation.cycle.result.actions import announce_results, keep_results_private, make_results
 from evaluation.cycle.result.models import Result, VoterRemark
@@ -108,7 +108,9 @@ def test_the_same_hall_decides_a_tie_in_a_run_off(hall):
 def test_scores_can_be_practised(hall):
     here = made(hall, SCORES).prepare()
     here.meeting = start_practice(meeting=here.meeting, by=here.by)
-    here.arrive().do("sign_in", "quorum", "scrutineers", "box", "report:1", "report:2").hand_out().do("slips")
+    here.arrive().do("sign_in", "quorum", "scrutineers", "box", "report:1", "report:2", "questions").hand_out().do(
+        "slips"
+    )
     cast(here, list(open_trial(meeting=here.fresh(), by=here.by).secrets), SCORED[:2])
     end_trial_vote(meeting=here.fresh(), by=here.by)
     assert [outcome.standing.score for outcome in to_announce(here.fresh())] == ["95.00", "50.00"]

@@ -12,7 +12,7 @@ from documents.papers import render
 from evaluation.cycle.archive.papers.year import result_bulletin
 from evaluation.cycle.meeting.actions.run_sheet import word_host
 from evaluation.cycle.meeting.papers.script import host_script
-from evaluation.cycle.meeting.presenters.script import sentence
+from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import steps_for
 from evaluation.cycle.meeting.steps import Step
 from evaluation.cycle.result.actions import announce_results

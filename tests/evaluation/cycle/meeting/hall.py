@@ -130,14 +130,18 @@ class Hall:
             start_clock(agenda_item=place, by=self.by)
             stop_clock(agenda_item=place, by=self.by)
             self.do(f"report:{place.order}")
-        return self
+        return self.ask()
+
+    def ask(self) -> Hall:
+        """The questions, where they follow the reports."""
+        return self.do("questions") if self.open_kind == "questions" else self
 
     def speak_on(self) -> Hall:
         """The first deputy has finished; the others follow."""
         self.do("report:1")
         for place in agenda_of(self.meeting)[1:]:
             self.do(f"report:{place.order}", skipped="请假")
-        return self
+        return self.ask()
 
     def to_speeches(self) -> Hall:
         return self.prepare().call().arrive().do("sign_in", "quorum").enrol().do("scrutineers", "box")

@@ -43,7 +43,7 @@ from evaluation.cycle.meeting.actions.vote import call_vote
 from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from evaluation.cycle.meeting.errors import OtherConstituency, ReportsInWriting, StepUnmet, VotingBegun
 from evaluation.cycle.meeting.presenters.changes import changes_of
-from evaluation.cycle.meeting.presenters.script import sentence
+from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.proceedings.spelling import correction_note, deputy_note
 from evaluation.cycle.meeting.queries import agenda_of, open_step
 from evaluation.cycle.meeting.receivers.events import after_upgrade
@@ -309,11 +309,13 @@ def test_the_minutes_say_only_what_happened(hall, client):
     page(client, here, "run_sheet")
     code = here.meeting.code
     client.post(reverse("set_delivery_at_turn", args=[code, 1]), {"delivery": "written", "reason": "在外学习"})
-    half = client.post(reverse("do_step", args=[code]), {"step": "report:1", "kind": "comment", "answer": "下月办"})
-    assert (half.status_code, "下月办" in half.content.decode()) == (422, True)
-    client.post(reverse("do_step", args=[code]), {"step": "report:1", "kind": "comment", "text": "材料写得实在"})
+    here.do("report:1")
     assert client.post(reverse("do_step", args=[code]), {"step": "report:2", "skip": "yes"}).status_code >= 400
     here.do("report:2", skipped="突发疾病")
+    said = {"step": "questions", "agenda_item": 1, "kind": "comment"}
+    half = client.post(reverse("do_step", args=[code]), said | {"answer": "下月办"})
+    assert (half.status_code, "下月办" in half.content.decode()) == (422, True)
+    client.post(reverse("do_step", args=[code]), said | {"text": "材料写得实在"})
     record_leave(attendee=here.voters[0], reason="另有会议", by=here.by)
     here.hand_out().do("slips").vote(*["00"] * 6).certify()
     announce_results(meeting=here.meeting, by=here.by)

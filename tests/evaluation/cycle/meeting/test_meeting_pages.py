@@ -216,9 +216,6 @@ def test_the_run_sheet_leads_through_the_whole_meeting(hall: Make, people: Peopl
     step("scrutineers")
     step("box")
     browser.post(address("start_clock", here, 1))
-    said = {"kind": "question", "text": "路灯何时修？", "raised_by": "委员01", "nature": "problem", "back": "run_sheet"}
-    assert browser.post(address("add_remark", here, 1), said).headers["Location"] == page
-    assert "路灯何时修" in browser.get(page).content.decode()
     browser.post(address("pause_clock", here, 1))
     browser.post(address("start_clock", here, 1))
     browser.post(address("stop_clock", here, 1))
@@ -226,6 +223,11 @@ def test_the_run_sheet_leads_through_the_whole_meeting(hall: Make, people: Peopl
     browser.post(address("do_step", here), {"step": "report:2", "skipped": "突发疾病"})
     browser.post(address("undo_step", here), {"step": "report:2"})
     step("report:2")
+    said = {"step": "questions", "kind": "question", "text": "路灯何时修？", "nature": "problem", "stay": "yes"}
+    assert browser.post(address("do_step", here), said).status_code == 422, "it must say whom it is about"
+    assert browser.post(address("do_step", here), said | {"agenda_item": 2}).headers["Location"] == page
+    assert ("路灯何时修" in browser.get(page).text, here.place(2).remarks.get().is_problem) == (True, True)
+    step("questions")
     one = here.voters[0]
     browser.post(address("hand_out_slips", here), {"person": one.code})
     browser.post(address("take_back_slip", here), {"person": one.code})
@@ -291,7 +293,9 @@ def test_a_practice_through_the_pages(hall: Make, people: People, signed_in: Sig
     started = browser.post(address("start_practice", here))
     here.meeting = Meeting.with_practice.get(practice_of=real)
     assert started.headers["Location"] == address("run_sheet", here)
-    here.arrive().do("sign_in", "quorum", "scrutineers", "box", "report:1", "report:2").hand_out().do("slips")
+    here.arrive().do("sign_in", "quorum", "scrutineers", "box", "report:1", "report:2", "questions").hand_out().do(
+        "slips"
+    )
     shown = browser.post(address("open_trial", here))
     assert shown.status_code == 200
     assert len(shown.context["trial_slips"]) == 3

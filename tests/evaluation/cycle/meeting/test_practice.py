@@ -10,7 +10,7 @@ from evaluation.cycle.meeting.actions.vote import call_vote
 from evaluation.cycle.meeting.actions.vote_steps import end_trial_vote, open_trial
 from evaluation.cycle.meeting.errors import NotInPractice, PracticeOnly
 from evaluation.cycle.meeting.models import Meeting, Remark
-from evaluation.cycle.meeting.presenters.script import sentence
+from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import deputies_without_meeting, visible_to
 from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.meeting.steps import Step
@@ -54,7 +54,7 @@ def test_all_tables_are_the_same_after_a_practice_but_for_the_log(hall: Make, pr
     here.arrive().do("sign_in", "quorum", "scrutineers", "box")
     start_clock(agenda_item=here.place(), by=here.by)
     add_remark(agenda_item=here.place(), kind=RemarkKind.COMMENT, text="演练发言", by=here.by)
-    here.do("report:1", "report:2").hand_out().do("slips")
+    here.do("report:1", "report:2", "questions").hand_out().do("slips")
     slips = list(open_trial(meeting=here.fresh(), by=here.by, count=2).secrets)
     trackers = [new_tracker(), new_tracker()]
     cast_ballot(code=here.poll.code, secret=slips[0], marks="02", trackers=trackers)

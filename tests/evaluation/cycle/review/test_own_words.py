@@ -17,7 +17,7 @@ from evaluation.cycle.archive.models import Bundle
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.actions.change import change_meeting
 from evaluation.cycle.meeting.errors import RatingOutOfOrder
-from evaluation.cycle.meeting.presenters.script import sentence
+from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.requirements.rating_order import out_of_order
 from evaluation.cycle.meeting.steps import Step
 from evaluation.cycle.plan.forms.people import people_in

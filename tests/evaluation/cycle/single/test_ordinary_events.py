@@ -59,6 +59,8 @@ class Day:
         self.press("officers_action", **pins, **typed)
 
     def open(self, count=6):
+        if open_step(self.meeting).kind == "questions":
+            self.press("do_step")
         self.press(count=count)
         self.confirm()
 

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.meeting.presenters.script import sentence
+from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.proceedings.course import proceedings
 from evaluation.cycle.meeting.queries import attendance_of, open_step
 from evaluation.cycle.single.actions import prepare_phones
@@ -72,7 +72,7 @@ def test_the_clerk_says_what_becomes_of_somebody_absent(at_absent, choice, kind)
     assert open_step(meeting).key == "report:1"
     press(absent=choice)
     press()
-    assert open_step(meeting).kind == "slips"
+    assert open_step(meeting).kind == "questions"
     assert [each for each in ("reporting", "written", "silent", "left_out") if NAMES[0] in named(meeting, each)] == [
         kind
     ]

@@ -13,7 +13,7 @@ from evaluation.cycle.meeting.papers.count import blank_result_sheet
 from evaluation.cycle.meeting.papers.hall import sign_in_sheet
 from evaluation.cycle.meeting.papers.minutes import meeting_record, meeting_summary
 from evaluation.cycle.meeting.papers.script import host_script
-from evaluation.cycle.meeting.presenters.script import sentence
+from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import open_step
 from evaluation.cycle.meeting.steps import Step
 from evaluation.cycle.plan.presenters.later_steps import later_steps

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from evaluation.cycle.meeting.actions.run_sheet import word_host
 from evaluation.cycle.meeting.errors import UnknownPlaceholder
-from evaluation.cycle.meeting.presenters.script import sentence
+from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import host_words
 from evaluation.cycle.meeting.steps import Step
 from tests.architecture.reading import Page
@@ -23,8 +23,7 @@ def test_own_words_are_filled_in(hall: Callable[..., Hall]) -> None:
     own = {"report": "请{{姓名}}代表述职，时间｛｛时限｝｝分钟。", "scrutineers": "请{{人员}}上台。"}
     word_host(congress=here.people.town, words=own, by=here.by)
     assert sentence(here.meeting, Step("report", 1)) == "请唐小溪代表述职，时间10分钟。"
-    # nobody is enrolled yet: the house's sentence stands
-    assert "上台" not in sentence(here.meeting, Step("scrutineers"))
+    assert sentence(here.meeting, Step("scrutineers")) == "请____上台。", "nobody is enrolled yet"
 
 
 def test_an_emptied_sentence_is_the_houses_again(hall: Callable[..., Hall]) -> None:

@@ -46,14 +46,14 @@ def test_the_run_sheet_follows_the_plan(hall: Make) -> None:
     county = hall("county").prepare()
     kinds = [step.key for step in steps_for(county.meeting)]
     assert kinds[:4] == ["sign_in", "quorum", "scrutineers", "box"]
-    assert kinds[4:6] == ["report:1", "report:2"]
-    assert kinds[6:] == ["slips", "open_vote", "close_vote", "count", "certify", "announce", "leadership", "close"]
+    assert kinds[4:7] == ["report:1", "report:2", "questions"]
+    assert kinds[7:] == ["slips", "open_vote", "close_vote", "count", "certify", "announce", "leadership", "close"]
 
 
-def test_questions_after_all_reports_are_steps_of_their_own(hall: Make) -> None:
+def test_questions_stand_where_the_plan_puts_them(hall: Make) -> None:
     here = hall("town", sequence=["report", "vote", "questions"]).prepare()
     keys = [step.key for step in steps_for(here.meeting)]
-    assert keys.index("report:2") < keys.index("private") < keys.index("questions:1")
+    assert keys.index("report:2") < keys.index("private") < keys.index("questions")
 
 
 @pytest.mark.slow
@@ -260,7 +260,7 @@ def test_minutes_are_kept_during_and_after_the_meeting(hall: Make) -> None:
     )
     change_remark(remark=asked, text=asked.text, answer="本月底前", nature="problem", by=here.by)
     assert [r.answer for r in Remark.objects.filter(agenda_item__assessment=here.assessments[0])] == ["本月底前"]
-    assert list(Remark.objects.filter(agenda_item__assessment=here.assessments[0]).filter(nature="problem")) == [asked]
+    assert list(Remark.objects.filter(agenda_item__assessment=here.assessments[0]).filter(is_problem=True)) == [asked]
     assert not Remark.objects.filter(agenda_item__assessment=here.assessments[1]).exists()
 
 

@@ -64,7 +64,7 @@ def test_the_red_button_is_the_clocks_until_the_speech_is_over(hall: Make, peopl
     start_clock(agenda_item=here.place(), by=here.by)
     assert primary_buttons(sheet(here, browser)) == ["述职结束，停止计时"]
     stop_clock(agenda_item=here.place(), by=here.by)
-    assert primary_buttons(sheet(here, browser)) == ["唐小溪述职评议完毕，继续"]
+    assert primary_buttons(sheet(here, browser)) == ["唐小溪述职完毕，继续"]
 
 
 @pytest.mark.slow
@@ -207,7 +207,9 @@ def test_a_name_on_the_meetings_list_fits_the_votes() -> None:
 def test_a_practice_offers_trial_ballots_alone(hall: Make, people: People, signed_in: SignedIn) -> None:
     here, browser = hall().prepare(), signed_in(people.insider)
     here.meeting = start_practice(meeting=here.meeting, by=here.by)
-    here.arrive().do("sign_in", "quorum", "scrutineers", "box", "report:1", "report:2").hand_out().do("slips")
+    here.arrive().do("sign_in", "quorum", "scrutineers", "box", "report:1", "report:2", "questions").hand_out().do(
+        "slips"
+    )
     shown = browser.post(address("open_trial", here))
     assert all(len(code.split(" ")) == 4 for code, _picture in shown.context["trial_slips"]), "in groups, for typing"
     assert "✗ 还差" not in shown.content.decode()

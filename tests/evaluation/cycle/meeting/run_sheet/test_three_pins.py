@@ -28,7 +28,7 @@ def at_opening(hall: Make, paper: int = 0) -> Hall:
     offices = (Role.CHIEF, Role.SCRUTINEER, Role.TELLER, Role.TELLER)
     people = [AgreedOfficer(person, role, no_relative=True) for person, role in zip(here.voters, offices, strict=False)]
     agree_scrutineers(meeting=here.meeting, people=people, by=here.by)
-    return here.do("scrutineers", "box", "report:1", "report:2").hand_out().do("slips")
+    return here.do("scrutineers", "box", "report:1", "report:2", "questions").hand_out().do("slips")
 
 
 def confirm(browser, here: Hall, pins=PINS, **more):

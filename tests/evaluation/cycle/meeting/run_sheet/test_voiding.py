@@ -11,7 +11,7 @@ from evaluation.cycle.meeting.actions.roll import organiser
 from evaluation.cycle.meeting.actions.vote import call_vote
 from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from evaluation.cycle.meeting.errors import BallotsInBox
-from evaluation.cycle.meeting.presenters.script import sentence
+from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import poll_of
 from evaluation.cycle.meeting.steps import SCRUTINEERS, Step
 from evaluation.cycle.plan.actions.ending import cancel_plan

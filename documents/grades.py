@@ -36,6 +36,8 @@ RANKINGS = (
     ("通过", "基本通过", "未通过", "不通过"),
     ("优秀", "优", "很好", "好", "良好", "良", "较好", "中", "一般", "较差", "差"),
 )
+_DENIALS = ("不", "未")
+_FAILING = frozenset({"未通过", *(ranking[-1] for ranking in RANKINGS)})
 
 
 def ranking_of(grades: Collection[str]) -> tuple[str, ...]:
@@ -52,8 +54,13 @@ def scale_of(grades: Collection[str]) -> list[str]:
     if not ranking:
         return list(grades)
     scale = [grade for grade in ranking if grade in grades]
-    failing = [grade for grade in ranking if grade.startswith(("不", "未"))]
+    failing = [grade for grade in ranking if grade.startswith(_DENIALS)]
     return scale if set(failing) & set(scale) else [*scale, *failing[-1:]]
+
+
+def is_failing(grade: str) -> bool:
+    """Return whether this is the usual word for failing on its scale, such as 不满意 or 差."""
+    return grade in _FAILING
 
 
 def glossed(grade: str) -> str:

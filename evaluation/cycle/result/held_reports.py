@@ -23,6 +23,7 @@ from evaluation.cycle.result.queries import visible_to
 _OF_RESULT = (
     "grade",
     "standing_json",
+    "base",
     "due",
     "present",
     "valid",
@@ -98,6 +99,7 @@ def _outcome(result: Result, votes: Votes) -> Outcome:
         voters=result.present,
         abstained=result.abstained,
         invalid=result.invalid_rows,
+        base=result.base,
         record=result,
     )
 

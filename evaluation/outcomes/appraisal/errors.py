@@ -44,6 +44,12 @@ class Undecided(Incomplete):
     now = _("Select “Decide these cases”, then finalise it.")
 
 
+class SourcesUnanswered(Incomplete):
+    code = "appraisal.sources_unanswered"
+    why = _("Some duty records do not count yet, because the ledger may already include them.")
+    now = _("Answer “Ledger or records” on the home page, then finalise it.")
+
+
 class RevealsResults(Refusal):
     code = "appraisal.reveals_results"
     what = _("The totals would reveal private results.")

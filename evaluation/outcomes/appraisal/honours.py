@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from evaluation.base.core.rounding import half_up
 from evaluation.outcomes.appraisal.models import Appraisal, DeputyAppraisal
-from evaluation.outcomes.appraisal.rules import RECORDS, Scheme, best_of
+from evaluation.outcomes.appraisal.rules import POOR_RESULT, RECORDS, Scheme, best_of
 from evaluation.outcomes.appraisal.states import COMMENDED, Honour
 from evaluation.outcomes.points.rules import band_of
 
@@ -45,7 +45,7 @@ def passed_over(scheme: Scheme, rows: Sequence[DeputyAppraisal]) -> list[DeputyA
 
 def _standing(scheme: Scheme, row: DeputyAppraisal) -> Decimal | None:
     """The score by which the quota goes; None if the year rules out an honour."""
-    if row.total is None or row.talk or row.is_poor:
+    if row.total is None or row.talk or row.is_poor or POOR_RESULT in row.scores:
         return None
     return Decimal(row.scores.get(RECORDS, 0)) if scheme.quota_by == "points" else row.total
 

@@ -14,7 +14,7 @@ from evaluation.base.roster.seats.holding import TERM_ENDED, has_ended, not_ende
 from evaluation.base.roster.seats.terms import terms_in
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, FileKit, YearOutcome
-from evaluation.outcomes.appraisal.rules import Source
+from evaluation.outcomes.appraisal.rules import POOR_RESULT, Source
 from evaluation.outcomes.appraisal.states import COMMENDED, AppraisalState, Unreported
 from evaluation.outcomes.points import queries as points
 from evaluation.outcomes.points.appraised import Appraised
@@ -117,7 +117,7 @@ def deputy_appraisals(appraisal: Appraisal, show: str = "") -> QuerySet[DeputyAp
     if show == "best" and appraisal.scheme.quota:
         found = found.filter(honour__in=COMMENDED)
     elif show == "best":
-        found = found.filter(band=appraisal.scheme.bands[0].title, talk=False)
+        found = found.filter(band=appraisal.scheme.bands[0].title, talk=False).exclude(scores__has_key=POOR_RESULT)
     if show == "talk":
         found = found.filter(talk=True)
     if show == "exempt":

@@ -14,6 +14,7 @@ RESULT, RECORDS = "result", "records"  # computed by the system; other sources a
 VETOED, NOT_APPRAISED = "一票否决", "不参加考核"  # in place of a band
 CONVERTED = "_converted"  # among a row's scores: how its points were converted to a whole year
 WITHOUT_VOTES = "_without_votes"  # likewise: its report has a grade, but no votes from which to make a mark
+POOR_RESULT = "_poor_result"  # likewise: its report had a poor result
 PUBLIC_RESULT = "_public_result"  # likewise: its mark, which is in the average, comes from public results alone
 USUAL_POOR_YEARS = 2
 HIGHEST_TOTAL = Decimal("9999.9")  # that can be stored

@@ -15,7 +15,7 @@ from evaluation.base.core.rounding import figure_text, half_up, percent_text
 from evaluation.base.core.tables import Column, NumberColumn, Table, by_name
 from evaluation.base.core.wording import join_clauses, join_words
 from evaluation.outcomes.appraisal.queries import absent_sources, has_left
-from evaluation.outcomes.appraisal.rules import RECORDS, RESULT, WITHOUT_VOTES, Source
+from evaluation.outcomes.appraisal.rules import POOR_RESULT, RECORDS, RESULT, WITHOUT_VOTES, Source
 from evaluation.outcomes.appraisal.wording import conversion_in_words
 from evaluation.outcomes.points.wording import number
 
@@ -113,7 +113,8 @@ class DeputyAppraisalsTable(Table):
         return self._why(record)
 
     def _why(self, record: DeputyAppraisal) -> str:
-        cases = self._left(record), record.get_honour_display(), record.get_unreported_display()
+        poor = gettext("Poor evaluation result") * (POOR_RESULT in record.scores)
+        cases = poor, self._left(record), record.get_honour_display(), record.get_unreported_display()
         remarks = *cases, self._reason(record), conversion_in_words(record.scores), *self._cut_off(record)
         return join_clauses([remark for remark in remarks if remark])
 

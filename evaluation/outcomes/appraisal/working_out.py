@@ -18,6 +18,7 @@ from evaluation.base.roster.seats.changes import SeatChange
 from evaluation.base.roster.seats.holding import end_of
 from evaluation.base.roster.seats.levels import precedence
 from evaluation.base.roster.seats.reported import Origin, Report
+from evaluation.cycle.plan.selection.poor_reports import PoorReport, poor_among
 from evaluation.cycle.result.held_reports import result_of
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import public_results
@@ -29,6 +30,7 @@ from evaluation.outcomes.appraisal.queries import free_term, has_left
 from evaluation.outcomes.appraisal.rules import (
     CONVERTED,
     NOT_APPRAISED,
+    POOR_RESULT,
     PUBLIC_RESULT,
     RECORDS,
     RESULT,
@@ -126,7 +128,8 @@ def work_out(appraisal: Appraisal) -> None:
     seats: defaultdict[int, list[Mandate]] = defaultdict(list)  # a deputy of two levels is appraised once
     for mandate in mandates:
         seats[mandate.deputy_id].append(mandate)
-    reports = counted_reports(year, mandates) if scheme.weighs(RESULT) else []
+    rated = counted_reports(year, mandates)
+    reports = rated if scheme.weighs(RESULT) else []
     scores, without_votes = _scores(appraisal, mandates, reports)
     earlier = poor_years(mandates.values("pk"), year)
     average = (
@@ -163,8 +166,20 @@ def work_out(appraisal: Appraisal) -> None:
         if of.get(RECORDS, earned) != earned:
             row.scores[CONVERTED] = _conversion(earned, mandate, year)
         row.talk |= not row.exempt and any(score.talk for score in counted)  # the points table asks for one
+    _note_poor_results(rows, seats, poor_among(appraisal.congress_id, rated))
     award(appraisal, rows, {each.pk for each in mandates if scheme.quota and each.ended_on and has_left(each)})
     _save(appraisal, scheme, rows)
+
+
+def _note_poor_results(
+    rows: Sequence[DeputyAppraisal], seats: Mapping[int, list[Mandate]], poor: Sequence[PoorReport]
+) -> None:
+    """Whatever the total, such a deputy is proposed for no honour, and is talked to if the plan says so."""
+    by_seat = {row.mandate_id: row for row in rows}
+    for each in poor:
+        for row in (by_seat[seat.pk] for seat in seats.get(each.report.deputy_id, ()) if seat.pk in by_seat):
+            row.scores[POOR_RESULT] = True
+            row.talk |= each.calls_for_talk
 
 
 def _in_place_of_result(row: DeputyAppraisal, average: Decimal | None, *, was_due: bool) -> Scores:

@@ -8,9 +8,8 @@ from django.db.models import F, QuerySet
 from django.utils import timezone
 
 from evaluation.base.roster.models import Mandate
-from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.plan.states import Participation, PlanState
-from evaluation.cycle.result.grading.poor_results import perhaps_poor, with_poor_result
+from evaluation.base.roster.seats.reported import Origin
+from evaluation.cycle.plan.selection.poor_reports import poor_reports
 from evaluation.outcomes.appraisal.models import DeputyAppraisal, YearOutcome
 from evaluation.outcomes.appraisal.states import AppraisalState
 from evaluation.outcomes.succession.grounds import ABSENT, APPRAISAL, POOR_RESULT, POOR_YEARS, Ground, Grounds
@@ -42,7 +41,7 @@ def flags_of(mandates: QuerySet[Mandate], grounds: Grounds) -> dict[int, list[Fl
     signs = {
         POOR_YEARS: _poor_years(serving, grounds.poor_years),
         APPRAISAL: _appraisals(serving),
-        POOR_RESULT: _poor_results(serving),
+        POOR_RESULT: _poor_results(serving, grounds.congress_id),
         ABSENT: _absences(serving),
     }
     flags = defaultdict(list)
@@ -71,13 +70,12 @@ def _appraisals(mandates: QuerySet[Mandate]) -> Iterator[Sign]:
         yield mandate, year, f"{year}年，{band}"
 
 
-def _poor_results(mandates: QuerySet[Mandate]) -> Iterator[Sign]:
-    """Only results that their deputy has been told."""
-    graded = Assessment.objects.filter(mandate__in=mandates, participation=Participation.ACTIVE, result__isnull=False)
-    kept = graded.exclude(plan__state=PlanState.CANCELLED)
-    plans = Plan.objects.filter(pk__in=mandates.values("assessments__plan"))
-    for about in with_poor_result(kept.filter(perhaps_poor(plans)).select_related("result").prefetch_related("plan")):
-        yield about.mandate_id or 0, about.pk, "，".join(filter(None, (f"{about.plan.year}年", about.result.grade)))
+def _poor_results(mandates: QuerySet[Mandate], congress_id: int) -> Iterator[Sign]:
+    """A result that was counted here is told from a later one by its assessment, and one from a file by its year."""
+    for report, _plan in poor_reports(congress_id, mandates):
+        occasion = report.row_id if report.origin == Origin.HELD else -report.year
+        grade = report.outcome.grade if report.outcome else ""
+        yield report.mandate_id, occasion, "，".join(filter(None, (f"{report.year}年", grade)))
 
 
 def _absences(mandates: QuerySet[Mandate]) -> Iterator[Sign]:

@@ -44,6 +44,7 @@ class Grounds:
     def __init__(self, congress_id: int) -> None:
         stored = GroundList.objects.filter(congress=congress_id).first() or GroundList()
         rules = Appraisal.objects.filter(congress=congress_id).values_list("data", flat=True).first()
+        self.congress_id = congress_id
         self.has_appraisal = rules is not None
         self.own_years = stored.poor_years
         self.appraisal_years: int = (rules or {}).get("poor_years", USUAL_POOR_YEARS)

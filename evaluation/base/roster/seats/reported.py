@@ -39,6 +39,7 @@ class Outcome:
     voters: int | None = None
     abstained: int = 0
     invalid: int = 0
+    base: int = 0  # what its plan's rule takes shares of; 0 for a result from a file
     record: Any = None  # the `Result` of a report that was held here; the `PriorReport` of an imported one
 
     @property
@@ -46,6 +47,13 @@ class Outcome:
         """Return the number of voters who appear in no column of the imported file. They count as abstaining."""
         cast = sum(count for _grade, count in self.votes) + self.abstained + self.invalid
         return max((self.voters or 0) - cast, 0)
+
+    @property
+    def rate_base(self) -> int:
+        """Return what its votes are shares of: the base of its plan's rule, or else all who voted."""
+        return (
+            self.base or sum(count for _grade, count in self.votes) + self.abstained + self.invalid + self.unaccounted
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

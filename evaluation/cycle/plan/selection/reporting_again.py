@@ -5,12 +5,11 @@ from collections.abc import Iterator, Sequence
 from django.db.models import QuerySet
 
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.seats.reported import Origin, Outcome, Report, reports_of
-from evaluation.cycle.plan.ballots.poor_results import is_poor
+from evaluation.base.roster.seats.reported import Origin, Report, reports_of
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.plan.states import PlanState, Stage
+from evaluation.cycle.plan.selection.poor_reports import is_filed_as_poor, is_told_as_poor
+from evaluation.cycle.plan.states import PlanState
 
 
 def reporting_again(plan: Plan, reader: Membership | None = None, *, year: int = 0) -> set[int]:
@@ -54,32 +53,11 @@ def _filed_as_poor(plan: Plan, reports: Sequence[Report], year: int) -> Iterator
     rules = rules_of(plan)
     for report in reports:
         is_filed = report.origin != Origin.HELD and report.year == year
-        if is_filed and report.outcome and _is_filed_as_poor(report.outcome, rules):
+        if is_filed and report.outcome and is_filed_as_poor(report.outcome, rules):
             yield report.deputy_id
 
 
 def _told_to_report_again(former: Plan, reports: Sequence[Report]) -> Iterator[int]:
-    rules = rules_of(former)
     for row in (row for report in reports for row in report.rows if row.origin == Origin.HELD):
-        if row.outcome is None or (result := row.outcome.record).assessment.plan_id != former.pk:
-            continue
-        is_told = result.notified_at is not None or Stage.FEEDBACK in former.on_paper
-        if is_told and is_poor(
-            rules,
-            result.grade,
-            dict(row.outcome.votes),
-            abstained=result.abstained,
-            invalid=result.invalid_rows,
-            due=result.due,
-            present=result.present,
-            last=result.is_last,
-        ):
+        if row.outcome and row.outcome.record.assessment.plan_id == former.pk and is_told_as_poor(row.outcome, former):
             yield row.deputy_id
-
-
-def _is_filed_as_poor(outcome: Outcome, rules: Rules) -> bool:
-    """Votes decide only where the plan gives no grades."""
-    if outcome.grade or rules.grading or not outcome.votes:
-        return bool(outcome.grade) and is_poor(rules, outcome.grade, {})
-    abstained = outcome.abstained + outcome.unaccounted
-    return is_poor(rules, "", dict(outcome.votes), abstained=abstained, invalid=outcome.invalid)

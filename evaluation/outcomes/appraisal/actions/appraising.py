@@ -23,11 +23,12 @@ from evaluation.outcomes.appraisal.errors import (
     IncompleteAfterLeaving,
     NoSuchTerm,
     ObjectionsOpen,
+    SourcesUnanswered,
     Undecided,
 )
 from evaluation.outcomes.appraisal.models import Appraisal, Reopening, YearOutcome
 from evaluation.outcomes.appraisal.queries import awaiting_decision, left_without_score, result_in_words, without_score
-from evaluation.outcomes.appraisal.rules import Scheme, with_bands_of
+from evaluation.outcomes.appraisal.rules import RECORDS, Scheme, with_bands_of
 from evaluation.outcomes.appraisal.schemes import AS_BEFORE, presets, scheme_data
 from evaluation.outcomes.appraisal.states import Unreported
 from evaluation.outcomes.appraisal.telling import FINAL, REOPENED, tell_deputies
@@ -40,6 +41,7 @@ from evaluation.outcomes.appraisal.transitions import (
 )
 from evaluation.outcomes.appraisal.working_out import work_out
 from evaluation.outcomes.points.ledger.posting import count_year, counts_quickly
+from evaluation.outcomes.points.models import SourceChoice
 from evaluation.outcomes.points.queries import table_of
 
 MOST_NAMED = 5
@@ -112,7 +114,10 @@ def check_finalising(appraisal: Appraisal) -> None:
 
 
 def check_complete(appraisal: Appraisal) -> None:
-    """Raise Incomplete, for missing scores first."""
+    """Raise Incomplete: for points that wait for an answer first, then for missing scores."""
+    waiting = SourceChoice.objects.filter(ledger__congress=appraisal.congress_id, first_day__year=appraisal.year)
+    if appraisal.scheme.weighs(RECORDS) and waiting.filter(is_asking=True).exists():
+        raise SourcesUnanswered
     unscored = without_score(appraisal).exclude(unreported=Unreported.OPEN)
     if missing := [row.mandate.distinct_name for row in unscored[: MOST_NAMED + 1]]:
         if left := [row.mandate.distinct_name for row in left_without_score(appraisal)]:

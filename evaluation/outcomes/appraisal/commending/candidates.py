@@ -1,16 +1,20 @@
 """The deputies from whom the outstanding ones are chosen, ranked by their votes."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
+from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 
+from django.utils.formats import date_format
 from django.utils.functional import cached_property
+from django.utils.translation import gettext
 
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Mandate, Membership, Term
 from evaluation.base.roster.seats.levels import one_each
 from evaluation.base.roster.seats.reported import Report, reports_of
+from evaluation.cycle.plan.selection.poor_reports import poor_among
 from evaluation.outcomes.appraisal.commending.queries import commendation_of
 from evaluation.outcomes.appraisal.marks import Marks, scored_standing
 from evaluation.outcomes.appraisal.models import Appraisal, DeputyAppraisal
@@ -20,6 +24,7 @@ from evaluation.outcomes.points.ledger.posting import bring_up_to_date
 from evaluation.outcomes.points.models import YearScore
 from evaluation.outcomes.points.queries import counted_mandates, has_points
 from evaluation.outcomes.points.wording import number
+from voting.count.rules import percent
 
 
 @dataclass(slots=True)
@@ -30,15 +35,19 @@ class Candidate:
     report: Report | None  # the year's last one with a result that the reader may see
     points: str
     appraised: DeputyAppraisal | None
+    has_reported: bool
+    is_poor: bool
     rank: int = 0
+    rate: str = ""  # the share of the best grade
 
     @property
     def votes(self) -> str:
         outcome = self.report.outcome if self.report else None
         if outcome is None:
             return ""
-        counts = join_words(f"{grade} {count}" for grade, count in outcome.votes)
-        return " · ".join(filter(None, [outcome.grade, counts]))
+        others = ((gettext("abstentions"), outcome.abstained), (gettext("invalid rows"), outcome.invalid))
+        counts = [f"{grade} {count}" for grade, count in (*outcome.votes, *(pair for pair in others if pair[1]))]
+        return " · ".join(filter(None, [outcome.grade, join_words(counts)]))
 
     @property
     def appraisal(self) -> str:
@@ -58,8 +67,8 @@ def _strength(report: Report, marks: Marks) -> tuple[Fraction, ...]:
     if scored_standing(report):
         return (Fraction(marks.of(report) or 0) / 100,)
     counts = [count for _grade, count in marks.votes(report)]
-    voters = sum(counts) + (report.outcome.abstained if report.outcome else 0)
-    return tuple(Fraction(count, voters or 1) for count in counts)
+    base = report.outcome.rate_base if report.outcome else 0
+    return tuple(Fraction(count, base or 1) for count in counts)
 
 
 def _ranked(candidates: Sequence[Candidate], marks: Marks) -> Iterator[Candidate]:
@@ -69,6 +78,8 @@ def _ranked(candidates: Sequence[Candidate], marks: Marks) -> Iterator[Candidate
     ranks: dict[tuple[Fraction, ...], int] = {}
     for place, (strength, candidate) in enumerate(strengths, 1):
         candidate.rank = ranks.setdefault(strength, place) if strength else 0
+        if len(strength) > 1:
+            candidate.rate = f"{percent(strength[0].numerator, strength[0].denominator)}%"
         yield candidate
 
 
@@ -84,9 +95,15 @@ class Candidates:
             follow_records(self.appraisal)
 
     @cached_property
+    def reports(self) -> list[Report]:
+        return reports_of(self.seats, self.reader, [self.year])
+
+    @cached_property
     def all(self) -> list[Candidate]:
         """Return one row for each deputy, in the order of the roster."""
-        reports = reports_of(self.seats, self.reader, [self.year])
+        reports = self.reports
+        poor = {each.report.deputy_id for each in poor_among(self.congress.pk, reports)}
+        reported = {report.deputy_id for report in reports}
         latest = {report.deputy_id: report for report in reports if report.is_rated and report.outcome}
         rows = deputy_appraisals(self.appraisal) if self.appraisal else DeputyAppraisal.objects.none()
         appraised = {row.mandate.deputy_id: row for row in rows}
@@ -98,6 +115,8 @@ class Candidates:
                 report=latest.get(mandate.deputy_id),
                 points=number(points[mandate.deputy_id]) if mandate.deputy_id in points else "",
                 appraised=appraised.get(mandate.deputy_id),
+                has_reported=mandate.deputy_id in reported,
+                is_poor=mandate.deputy_id in poor,
             )
             for mandate in mandates
         ]
@@ -116,6 +135,7 @@ class Candidates:
         elif self.appraisal and (self.appraisal.scheme.quota or self.appraisal.scheme.bands):
             best = deputy_appraisals(self.appraisal, "best")
             deputies = {row.mandate.deputy_id for row in best if not has_left(row.mandate)}
+            deputies -= {candidate.mandate.deputy_id for candidate in self.all if candidate.is_poor}
         else:
             deputies = set()
         return {candidate.mandate.pk for candidate in self.all if candidate.mandate.deputy_id in deputies}
@@ -133,6 +153,19 @@ class Candidates:
     def others(self) -> list[Candidate]:
         shown = {candidate.mandate.pk for candidate in self.shown}
         return [candidate for candidate in self.all if candidate.mandate.pk not in shown]
+
+    def doubts(self, chosen: Collection[str], day: date | None) -> Iterator[str]:
+        """Yield what is unlikely about choosing the mandates with these IDs on this day."""
+        candidates = [candidate for candidate in self.all if str(candidate.mandate.pk) in chosen]
+        for candidate in candidates:
+            if candidate.is_poor:
+                yield gettext("%(name)s had a poor result this year.") % {"name": candidate.mandate.distinct_name}
+        silent = [candidate.mandate.distinct_name for candidate in candidates if not candidate.has_reported]
+        if silent and self.reports:
+            yield gettext("These deputies did not report this year: %(names)s.") % {"names": join_words(silent)}
+        voted = max((each.report.day for each in candidates if each.report and each.report.day), default=None)
+        if day and voted and day < voted:
+            yield gettext("The choice is dated before the vote of %(day)s.") % {"day": date_format(voted)}
 
     @property
     def has_points(self) -> bool:

@@ -51,7 +51,7 @@ def commend(request: MemberRequest, year: int) -> HttpResponse:
     }
     if stored and stored.decided_by:
         initial |= {"decided_by": stored.decided_by, "decided_on": stored.decided_on}
-    form = CommendationForm(posted(request), initial=initial)
+    form = CommendationForm(posted(request), candidates=page, initial=initial)
 
     def save(*, mandate: Collection[str], decided_by: str, decided_on: date, by: Membership) -> Commendation:
         chosen = [row.mandate for row in page.all if str(row.mandate.pk) in mandate]

@@ -112,12 +112,17 @@ class AppraisalPage:
     def who_is_proposed(self) -> str:
         scheme = self.scheme
         if not scheme.quota:
-            return _("Everybody in the highest band. For a fixed number or share, set a quota in the appraisal rules.")
+            return _(
+                "Everybody in the highest band who had no poor result. "
+                "For a fixed number or share, set a quota in the appraisal rules."
+            )
         places = scheme.places(self.appraisal.deputy_appraisals.exclude(band=NOT_APPRAISED).count())
         rule = (
             _("The best %(places)s by points.") if scheme.quota_by == "points" else _("The best %(places)s by total.")
         )
-        return rule % {"places": places} + _(" Those who have left, had a poor year or need a talk take no place.")
+        return rule % {"places": places} + _(
+            " Those who have left, had a poor result or year, or need a talk take no place."
+        )
 
     @cached_property
     def undecided(self) -> str:

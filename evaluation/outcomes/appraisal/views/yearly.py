@@ -50,7 +50,7 @@ from evaluation.outcomes.appraisal.transitions import (
 from evaluation.outcomes.appraisal.working_out import follow_records
 from evaluation.outcomes.points.ledger.posting import counts_quickly
 from evaluation.outcomes.points.models import YearScore
-from evaluation.outcomes.points.queries import is_running, table_of
+from evaluation.outcomes.points.queries import has_points, is_running, table_of
 from evaluation.outcomes.points.wording import number
 from evaluation.work.duty.queries import people_in
 
@@ -101,7 +101,8 @@ def appraisals(request: MemberRequest) -> HttpResponse:
     if "year" not in request.GET and _is_last_year_due(by.congress_id, {each.year for each, _title in listed}):
         year -= 1
     facts |= {"terms": by.congress.terms.all() if several else (), "term": term_of_year(by.congress_id, year)}
-    usual_scheme = "halves" if table_of(by.congress, year) else "votes"
+    scores = YearScore.objects.filter(has_points(by.congress_id, [year]), mandate__term__congress=by.congress_id)
+    usual_scheme = "halves" if table_of(by.congress, year) or scores.exists() else "votes"
     initial = {"year": year, "scheme": usual_scheme, "term": request.GET.get("term")}
     return answer(
         request,

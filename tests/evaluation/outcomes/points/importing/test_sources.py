@@ -7,6 +7,8 @@ from django.urls import reverse
 
 from evaluation.base.core.models import Todo
 from evaluation.cycle.report.queries import deeds_of as drafted_from
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, finalise_appraisal
+from evaluation.outcomes.appraisal.errors import SourcesUnanswered
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.appraisal.public_file import public_years
 from evaluation.outcomes.points.actions import enter_points
@@ -129,6 +131,16 @@ def test_what_does_not_count_says_so(clerk, people):
         assert "不计入：该项目以台账为准" in sign_in(people.deputy).get(address).text
     choose(clerk, "records")
     assert "不计入：该项目以系统记录为准" in clerk.get(of_deputy).text
+
+
+def test_an_appraisal_is_not_finalised_while_a_record_waits_for_the_answer(clerk, people):
+    ledger(clerk, THREE).add()
+    enter(people, "inspection")
+    appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
+    with pytest.raises(SourcesUnanswered):
+        finalise_appraisal(appraisal=appraisal, by=people.insider)
+    choose(clerk, "both")
+    assert finalise_appraisal(appraisal=appraisal, by=people.insider).finalised_at
 
 
 @pytest.mark.parametrize("by_grid", [True, False])

@@ -11,6 +11,7 @@ Start with `write_bundle`. A bundle has these folders:
     06-票册/          the ballot books, as the scrutineers signed them
     07-反馈意见/      反馈意见书, 异议核查答复书
     08-整改/          整改通知, 整改方案, 整改情况报告, 整改台账
+    08-交办事项/      交办函
     09-上报/          报主席团(常委会)报告
     10-数据表/        tables as CSV, with the byte order mark that Excel asks for
     manifest.json     size and SHA-256 of every file; what this bundle corrects or supplements; where a PDF is missing

@@ -27,12 +27,18 @@ class Folder(Enum):
     BALLOT_BOOK = "06-票册"
     FEEDBACK = "07-反馈意见"
     RECTIFICATION = "08-整改"
+    MATTERS = "08-交办事项"  # beside rectification, which a plan with public matters may lack
     UPWARD = "09-上报"
     TABLES = "10-数据表"
 
     def name_for(self, subjects: str) -> str:
         """What the folder is called in a plan with these subjects."""
         return reword(self.value, subjects)
+
+    @property
+    def outlasts_sealing(self) -> bool:
+        """Return whether the work that its papers tell of can go on after the year is sealed."""
+        return self in {Folder.RECTIFICATION, Folder.MATTERS}
 
 
 @dataclass(frozen=True, slots=True)

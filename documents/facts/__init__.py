@@ -169,7 +169,7 @@ KINDS: dict[str, Kind] = {
     "rectify_report": Kind("整改情况报告", RectifyReport, Folder.RECTIFICATION, "rectification"),
     "rectify_ledger": Kind("整改台账", RectifyLedger, Folder.RECTIFICATION, "rectification"),
     "matters_letter": Kind(
-        "反映事项交办函", MattersLetter, Folder.RECTIFICATION, "rectification", letter=True, form=Form.LETTER
+        "反映事项交办函", MattersLetter, Folder.MATTERS, "rectification", letter=True, form=Form.LETTER
     ),
     "step_table": Kind("环节办理情况表", StepTable, Folder.VOTE, "result"),
     "presidium_report": Kind("述职评议工作报告", PresidiumReport, Folder.UPWARD, "upward", letter=True),

@@ -7,7 +7,6 @@ from functools import partial
 from django.core.files.base import ContentFile
 from django.db import transaction
 
-from documents.bundle import Folder
 from documents.conversion.libreoffice import to_pdf, why_no_archival_pdf
 from documents.errors import Refusal
 from documents.facts import KINDS
@@ -198,7 +197,7 @@ def _is_history(plan: Plan, paper: Paper) -> bool:
     if paper.copies.exclude(outdated_digest="").exists():
         return False
     is_sealed_earlier = is_sealed(plan) and not paper.pending and paper.edition != edition()
-    goes_on = KINDS[paper.kind].folder == Folder.RECTIFICATION
+    goes_on = KINDS[paper.kind].folder.outlasts_sealing
     return is_sealed_earlier and not goes_on and not (tells_results(paper.kind) and has_changed(plan))
 
 

@@ -1,6 +1,5 @@
 """What a paper is used for decides whether the archive holds it: a record, a paper for the hall, or a form."""
 
-from documents.bundle import Folder
 from documents.facts import KINDS, Invitation, Paper, StepTable, TallySheet, kind_of
 from evaluation.cycle.meeting.models import Attendee, Meeting
 from evaluation.cycle.meeting.queries import poll_of
@@ -36,7 +35,7 @@ ONLY_IF_PRINTED = frozenset(
         "visit_record",
     }
 )
-OF_RECTIFICATION = frozenset(key for key, kind in KINDS.items() if kind.folder == Folder.RECTIFICATION)
+OF_RECTIFICATION = frozenset(key for key, kind in KINDS.items() if kind.folder.outlasts_sealing)
 
 
 def holder_of(plan: Plan) -> Plan:

@@ -262,7 +262,7 @@ class OpinionSheetRow(SheetRow):
         is_decided = typed.get("passes") or self._outcome == SHARED
         if is_decided and not typed["nature"] and self._source != RemarkKind.QUESTION:
             self.add_error("nature", _("Choose its kind."))
-        if typed["nature"] == Nature.PROBLEM and not typed["about"].assessments:
+        if typed.get("nature") == Nature.PROBLEM and not typed["about"].assessments:
             self.add_error("about", _("A problem of conduct must be about a deputy."))
 
     def _check_new(self, typed: dict[str, Any]) -> None:

@@ -23,7 +23,8 @@ from evaluation.cycle.meeting.count.scores_behind import votes_needed
 from evaluation.cycle.meeting.count.standings import NO_FIGURE
 from evaluation.cycle.meeting.models import Meeting, Remark
 from evaluation.cycle.meeting.papers.recorded_minutes import as_recorded
-from evaluation.cycle.meeting.papers.script import outcome_rows, read_out
+from evaluation.cycle.meeting.papers.script import outcome_rows
+from evaluation.cycle.meeting.presenters.counted_script import read_out
 from evaluation.cycle.meeting.presenters.officers import officers_of
 from evaluation.cycle.meeting.presenters.outcome import Outcome, outcomes_of
 from evaluation.cycle.meeting.proceedings.course import proceedings

@@ -9,15 +9,12 @@ from evaluation.cycle.meeting.count.corrections import with_aftermath
 from evaluation.cycle.meeting.count.standing_words import spoken
 from evaluation.cycle.meeting.count.standings import Standing
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.presenters.counted_script import rows_of, run_offs_behind, script_with_count
+from evaluation.cycle.meeting.presenters.counted_script import read_out, rows_of, run_offs_behind, script_with_count
 from evaluation.cycle.meeting.presenters.outcome import outcomes_of, outcomes_to_read
 from evaluation.cycle.meeting.presenters.script import script_of
 from evaluation.cycle.meeting.queries import poll_of, rules_of
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.plan.wording import how_decided
-from voting.models import Poll
-from voting.queries.results import certified_tally
-from voting.states import SIGNED
 
 
 def host_script(meeting: Meeting) -> HostScript:
@@ -70,11 +67,3 @@ def standing_votes(standing: Standing) -> str:
     """`votes_words` for any other ballot."""
     with in_chinese():
         return spoken(standing)
-
-
-def read_out(poll: Poll | None) -> tuple[int, int, int, int]:
-    """Issued, returned, valid and invalid ballots, once the scrutineers have signed them; zeros before."""
-    if poll is None or poll.state not in SIGNED:
-        return 0, 0, 0, 0
-    total = certified_tally(poll).total
-    return total.issued, total.returned, total.valid, total.invalid

@@ -22,6 +22,9 @@ from evaluation.cycle.meeting.presenters.script import script_of
 from evaluation.cycle.meeting.proceedings.paper_facts import deputies_note
 from evaluation.cycle.meeting.queries import agenda_of, rules_of
 from evaluation.cycle.plan.wording import how_decided
+from voting.models import Poll
+from voting.queries.results import certified_tally
+from voting.states import SIGNED
 
 
 def script_with_count(meeting: Meeting, figures: tuple[int, int, int, int], outcomes: list[Outcome]) -> HostScript:
@@ -96,3 +99,11 @@ def rows_of(meeting: Meeting, outcomes: list[Outcome]) -> tuple[OutcomeRow, ...]
     return tuple(
         OutcomeRow(name=outcome.name, counts=joint + outcome.votes, grade=outcome.grade) for outcome in outcomes
     )
+
+
+def read_out(poll: Poll | None) -> tuple[int, int, int, int]:
+    """Issued, returned, valid and invalid ballots, once the scrutineers have signed them; zeros before."""
+    if poll is None or poll.state not in SIGNED:
+        return 0, 0, 0, 0
+    total = certified_tally(poll).total
+    return total.issued, total.returned, total.valid, total.invalid

@@ -11,7 +11,7 @@ from documents.statements.script import announcement
 from documents.vocabulary import DECISION
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.papers.script import host_script
+from evaluation.cycle.meeting.presenters.counted_script import read_out, script_with_count
 from evaluation.cycle.meeting.presenters.script import is_accepted_in_hall, script_of
 from evaluation.cycle.meeting.queries import (
     agenda_of,
@@ -41,7 +41,7 @@ def sentence(meeting: Meeting, step: Step) -> str:
     if void := void_words(meeting, step):
         return void
     if step.kind == steps.PRIVATE:
-        return "\n".join(announcement(host_script(meeting)))
+        return "\n".join(announcement(script_with_count(meeting, read_out(poll_of(meeting)), [])))
     script, poll = script_of(meeting), poll_of(meeting)
     kinds = _kinds_at(meeting, step, script, poll)
     if steps.QUORUM in kinds and not (enough_present(meeting, attendance_of(meeting)) or is_accepted_in_hall(meeting)):

@@ -60,6 +60,7 @@ class AcceptanceDecision(OfSeat):
     """接受辞职的决定: a draft until the meeting has voted."""
 
     meeting: Meeting = ""
+    is_filed_above: Annotated[bool, P("报上级备案", "the deputy's seat is in a higher congress")] = False
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

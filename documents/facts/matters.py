@@ -19,6 +19,17 @@ class MatterRow:
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class HandedRow:
+    """One public matter in the report upward. It has no village, because deputies read that report."""
+
+    topic: Annotated[str, P("事项主题", "topic of the matter; may be empty")]
+    wording: Annotated[str, P("事项内容", "the matter as the office words it")]
+    unit: Annotated[str, P("承办单位", "the unit that has the matter")]
+    due_on: Annotated[date | None, P("办理期限", "last day for the unit's reply")] = None
+    outcome: Annotated[str, P("办理情况", "what became of it; may be empty")] = ""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class MattersLetter(OfRound):
     """交办函 to one unit, with its list as the annex. It has no voter, no deputy and no result."""
 

@@ -1,7 +1,7 @@
 """Facts of the papers about what was said at a meeting: 会议记录, 会议纪要, 评议意见汇总."""
 
 from dataclasses import dataclass
-from typing import Annotated, Literal
+from typing import Annotated
 
 from documents.facts.base import DeputyRow, ReportingDeputies
 from documents.facts.grid import NO_CRITERIA, NO_GRID, CriteriaVotes, Grid
@@ -72,7 +72,7 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     recorded: Recorded = ""
     announcement: Announcement = ""
     speeches: tuple[SpeechRow, ...] = ()  # those of the leadership stand in `leaders` too
-    discussion: Literal["", "foreseen", "held"] = ""  # questions and comments: on the agenda, or done on the run sheet
+    had_discussion: bool = False  # the run sheet shows that questions and comments were taken
     joint: Count | None = None  # where several boxes are counted together: all of them, or until then this one
     grid: Grid = NO_GRID  # `outcomes` as a table
     by_criterion: CriteriaVotes = NO_CRITERIA

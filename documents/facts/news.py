@@ -18,7 +18,10 @@ OF_VOTES = r"[\d一二三四五六七八九十全][票分](?!钟)|第[\d一二�
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class NewsBrief(OfMeeting):
-    """会议信息. It counts people who were rated and names none: a list without one name would point at that one."""
+    """会议信息. It counts the people who were rated, and neither names nor judges them.
+
+    A list without one name would point at that one, and praise that is sometimes missing would tell of a poor result.
+    """
 
     host: str = ""
     present: Annotated[int, P("实到人数", "voters present")]
@@ -28,7 +31,6 @@ class NewsBrief(OfMeeting):
     remarks: int = 0  # questions and comments, in the hall and on ballots
     on_ballots: int = 0  # of the remarks
     answered: bool = False
-    grades: tuple[tuple[str, int], ...] = ()  # how many got each; only if all results are public and none is poor
     chosen: tuple[str, ...] = ()  # projects, once that is public
     units: tuple[tuple[str, str], ...] = ()  # rated units or matters, each with its grade if that is public
     speeches: tuple[SpeechRow, ...] = ()
@@ -37,6 +39,7 @@ class NewsBrief(OfMeeting):
     private: tuple[str, ...] = ()  # may be named, but not with a result
     result_words: tuple[str, ...] = ()  # the grades that such a result may have
     levels: tuple[tuple[str, int], ...] = ()  # of those who reported; empty where one is not known
+    has_indirect_seats: bool = False  # one of them was elected by a congress, and has no voters
     opinions: int = 0  # collected
     carried_opinions: int = 0  # of those, in an earlier year
     has_late_opinion: bool = False  # not all of them before the day of the meeting

@@ -8,16 +8,25 @@ from documents.facts.appraisal import Choice
 from documents.facts.base import OfRound
 from documents.facts.count import GradeCell, grade_column
 from documents.facts.grid import NO_GRID, Grid
+from documents.facts.matters import HandedRow
 from documents.facts.recorded import Way
 from documents.facts.sections import Section
 from documents.placeholder import P
-from documents.statements import upward
+from documents.statements import annexes, upward
 from documents.statements.count import WholeCount, days_words
 from documents.statements.own_steps import StepAccount
 from documents.statements.parts import PartRow
+from documents.statements.poor_results import NO_POOR_RESULTS, PoorResults, poor_results
 from documents.statements.problems import ProblemCounts, problems_accounted
 from documents.statements.proceedings import meetings_held
-from documents.statements.raised import NO_MATTERS, NOTHING_RAISED, ByKind, MattersHandled, public_opinions
+from documents.statements.raised import (
+    NO_MATTERS,
+    NOTHING_RAISED,
+    ByKind,
+    MattersHandled,
+    named_topics,
+    public_opinions,
+)
 from documents.statements.result import the_rule
 from documents.statements.speeches import SpeechRow
 from documents.statements.substance import NO_DUTY, DutyTotals
@@ -146,6 +155,11 @@ class OfYear(OfRound):
     unnamed: int = 0  # results that are counted, but are private and so not among `results`
     # the denominator for shares of the votes, and its name; 0 means the valid votes
     rate_base: tuple[int, str] = (0, "")
+    poor: PoorResults = NO_POOR_RESULTS
+
+    @property
+    def poor_results(self) -> Annotated[str, P("较差结果情况", "how many had a poor result, in words; may be empty")]:
+        return poor_results(self)
 
     @property
     def deputy_count(self) -> Annotated[int, P("代表人数", "number of deputies who reported")]:
@@ -216,8 +230,6 @@ class PresidiumReport(OfYear):
     opinions: Annotated[int, P("征求意见件数", "opinions collected")] = 0
     problems: Annotated[int, P("问题总数", "problems raised")] = 0
     closed: Annotated[int, P("整改总数", "problems signed off")] = 0
-    kinds: Annotated[int, P("问题类数", "number of problem categories; 0 = not categorised")] = 0
-    main_problems: Annotated[tuple[str, ...], P("主要问题", "the main problems, one sentence each")] = ()
     deferred: Annotated[tuple[DeferredRow, ...], P("缓述代表", "who was deferred and why")] = ()
     next_steps: Annotated[tuple[str, ...], P("下步打算", "next steps, one sentence each")] = ()
     withdrawn: Annotated[tuple[DeferredRow, ...], P("资格终止代表", "whose mandate ended and why")] = ()
@@ -254,7 +266,6 @@ class PresidiumReport(OfYear):
     due: int = 0  # voters expected across all meetings; 0: not known
     all_told_in_hall: bool = False  # every recorded tally says that its results were announced at the meeting
     rule: str = ""  # how projects were chosen, in words
-    poor: tuple[upward.PoorResult, ...] = ()  # only in a report to the office's own body
     investigated: int = 0  # subjects of a review that have an investigation report
     coverage: Coverage | None = None
     levels: tuple[tuple[str, int], ...] = ()  # how many reported at each level, if the levels differ
@@ -277,6 +288,7 @@ class PresidiumReport(OfYear):
     problems_set_aside: int = 0  # problems that were set aside after a letter had passed them on
     kinds_raised: ByKind = NOTHING_RAISED
     matters: MattersHandled = NO_MATTERS
+    matter_rows: Annotated[tuple[HandedRow, ...], P("交办清单", "the public matters that were handed over")] = ()
     told_on: date | None = None  # if everybody was told on one day
     chosen: tuple[str, ...] = ()  # the chosen projects, once the choice is public
     planned: int = 0  # subjects who drew up measures in this year
@@ -310,6 +322,20 @@ class PresidiumReport(OfYear):
         has_more_steps = shared.collects or shared.rectifies
         return shared.by_committee and shared.about_deputies and shared.has_plan and not has_more_steps
 
+    @property
+    def counts_private_results(self) -> bool:
+        """Return whether a figure in it counts results that it does not name."""
+        return bool(self.unnamed and self.grade_summary) or self.poor.judged > len(self.results)
+
+    @property
+    def kinds(self) -> Annotated[int, P("问题类数", "number of problem categories; 0 = not categorised")]:
+        return len(self.kinds_raised.conduct.topics)
+
+    @property
+    def main_problems(self) -> Annotated[tuple[str, ...], P("主要问题", "the main problems, one sentence each")]:
+        """Return the opinions that the office ticked, or else the commonest topics with their counts."""
+        return self.substance.opinions or named_topics(self.kinds_raised.conduct)
+
     def sections(self) -> tuple[Section, ...]:
         return (
             Section("methods", "主要做法", upward.methods(self)),
@@ -321,7 +347,7 @@ class PresidiumReport(OfYear):
     @property
     def parts(self) -> Annotated[tuple[PartRow, ...], P("各部分", "the numbered parts, with what the office typed")]:
         """Return the numbered parts for a template whose opening has the head counts, and which has one annex."""
-        return upward.parts(replace(self, measures=()))
+        return upward.parts(replace(self, measures=(), matter_rows=()))
 
     @property
     def occasion(self) -> Annotated[str, P("报告缘由", "who held which meetings, and what for")]:
@@ -369,7 +395,6 @@ class PresidiumReport(OfYear):
             self,
             problems=0,
             closed=0,
-            kinds=0,
             carried=0,
             ended=0,
             disputed=0,
@@ -379,6 +404,7 @@ class PresidiumReport(OfYear):
             undecided=0,
             referred_problems=0,
             matters=NO_MATTERS,
+            matter_rows=(),
             kinds_raised=self.kinds_raised.without_progress(),
             still_open=(),
             reasons="",
@@ -426,6 +452,22 @@ class PresidiumReport(OfYear):
         return upward.table_title(self)
 
     @property
+    def annex_lines(self) -> Annotated[tuple[str, ...], P("附件说明", "the lines that list the annexes")]:
+        return annexes.lines(self)
+
+    @property
+    def results_annex(self) -> Annotated[str, P("测评附件号", "label of the annex with the results (附件1)")]:
+        return annexes.label(self, "results")
+
+    @property
+    def measures_annex(self) -> Annotated[str, P("整改附件号", "label of the annex with the measures (附件2)")]:
+        return annexes.label(self, "measures")
+
+    @property
+    def matters_annex(self) -> Annotated[str, P("交办附件号", "label of the annex with the public matters (附件3)")]:
+        return annexes.label(self, "matters")
+
+    @property
     def letterhead(self) -> str:
         return f"{self.reporter}文件" if self.has_letterhead else ""
 
@@ -453,7 +495,6 @@ class PresidiumReport(OfYear):
             counts = ProblemCounts(measured=self.measured)
         return problems_accounted(
             replace(counts, referred=self.referred_problems),
-            kinds=self.kinds,
             still_open=self.still_open,
             has_list=self.has_list,
             self_found=self.self_found,

@@ -29,12 +29,14 @@ _AFTER = (
 )
 _BEFORE = ("关于", "开展", "述职", "评议", "民主测评", "实施方案", "情况", "（", "《")
 # never split
-_TOGETHER = re.compile(r"第[一二三四五六七八九十百\d]+(?:代表小组|[次届])|(?:[省市区县镇乡]、?)+人大代表")
+_TOGETHER = re.compile(r"第[一二三四五六七八九十百\d]+(?:代表小组|[次届批轮])|(?:[省市区县镇乡]、?)+人大代表")
+# places between two words which jieba takes for one, such as 年市 and 人民代表大会常务委员会
+_BETWEEN = re.compile(r"(?<=\d年)(?![度初底中末终])|(?=常务委员会)")
+# terms of several words, which are never split either
 _UNSPLIT = (
-    "人民代表大会", "常务委员会", "人大常委会", "人大代表", "主席团", "代表小组", "述职报告", "述职评议", "民主测评",
-    "实施方案", "工作方案", "征求意见", "会议通知", "通知", "报告单", "统计表", "归档", "目录", "整改", "情况", "报告",
-    "工作评议", "评议意见", "评议会", "大会", "工作", "活动", "开展", "关于", "代表", "部署", "动员", "反馈", "意见书",
-    "年度", "召开", "听取", "选民", "人民代表大会主席团", "人大主席团",
+    "人民代表大会主席团", "人大主席团", "人民代表大会", "常务委员会", "人大常委会", "人大代表", "代表小组", "述职报告",
+    "述职评议", "民主测评", "实施方案", "工作方案", "征求意见", "会议通知", "报告单", "统计表", "工作评议", "评议意见",
+    "评议会", "意见书",
 )  # fmt: skip
 
 
@@ -70,6 +72,10 @@ def _cut(text: str, at: tuple[int, ...]) -> tuple[str, ...]:
 
 def _breaks(text: str) -> dict[int, float]:
     """The positions where a line may end, each with its cost."""
+    import rjieba  # noqa: PLC0415 - its dictionary takes 40 MB, and a short title does not need it
+
+    words = (word for part in _BETWEEN.split(text) for word in rjieba.cut(part))
+    between_words = set(accumulate(map(len, words)))
     inside = {
         at
         for word in _UNSPLIT
@@ -83,8 +89,8 @@ def _breaks(text: str) -> dict[int, float]:
         torn = (before.isascii() and after.isascii()) or (before.isdigit() and after in "年月日")
         if at in inside or torn or after in _NEVER_FIRST or text[:at].endswith(_NEVER_LAST):
             continue
-        good = text[:at].endswith(_AFTER) or text[at:].startswith(_BEFORE)
-        allowed[at] = 0.0 if good else 6.0
+        if at in between_words:
+            allowed[at] = 0.0 if text[:at].endswith(_AFTER) or text[at:].startswith(_BEFORE) else 6.0
     return allowed or dict.fromkeys(range(1, len(text)), 9.0)
 
 

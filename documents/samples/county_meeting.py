@@ -46,6 +46,7 @@ from documents.samples.county_facts import (
     rows,
     words,
 )
+from documents.statements.raised import ByKind, OfKind
 
 SIGNERS = ("计票人", "计票人", "监票人", "监票人", "总监票人")
 
@@ -188,8 +189,7 @@ def after() -> tuple[Paper, ...]:
             opinions=7,
             problems=6,
             closed=3,
-            kinds=2,
-            main_problems=("有的代表到边远村走访偏少", "有的建议提出以后跟踪问效不够"),
+            kinds_raised=ByKind(conduct=OfKind(count=6, topics=(("联系选民", 4), ("建议跟踪", 2))), praise=1),
             deferred=(DeferredRow(name="顾长宁", reason="援外医疗"),),
             next_steps=("总结经验，进一步完善述职评议办法",),
         ),

@@ -44,7 +44,6 @@ def outgoing(shared: Round, title: str, day: date, place: str) -> tuple[Paper, .
             rated=3,
             remarks=2,
             answered=True,
-            grades=((shared.grades[0], 3),) if shared.announced else (),
             speeches=(SpeechRow("leadership", "祝溪", "他要求把会上提出的问题一件一件办好。"),),
         ),
         DecisionRules(**decision, projects=PROJECTS, voting="paper", rule="得票最多的2项入选。"),

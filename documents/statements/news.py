@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 
 from documents.statements.count import days_words
 from documents.statements.feedback import carried_opinions, referred_among, referred_opinions, written_on_ballots
-from documents.statements.parts import in_a_row, paragraphs, short_body
+from documents.statements.parts import in_a_row, paragraphs, short_body, whole_sentences
 from documents.statements.proceedings import discussing, hearing_of, in_writing, met, voting_on
 from documents.statements.result import recipient
 from documents.statements.speeches import paragraphs_of
@@ -21,8 +21,13 @@ def headline(brief: NewsBrief) -> str:
     if not (shared.about_deputies and brief.heard) or shared.at_session:
         return met(shared, brief.title)
     if shared.by_voters:
-        return f"{_place(brief)}{brief.heard + brief.written}名人大代表向选民述职"
+        return f"{_place(brief)}{brief.heard + brief.written}名人大代表{_to_whom(brief)}述职"
     return short_body(shared.organiser) + hearing_of(shared, brief.heard)
+
+
+def _to_whom(brief: NewsBrief) -> str:
+    """代表法 art. 58: a deputy whom a congress elected reports to that congress, and not to voters."""
+    return "" if brief.has_indirect_seats else "向选民"
 
 
 def _place(brief: NewsBrief) -> str:
@@ -41,7 +46,7 @@ def lead(brief: NewsBrief) -> str:
     chair += f"{'、'.join(brief.guests)}应邀参加。" if brief.guests else ""
     if shared.by_voters and shared.about_deputies and brief.heard:
         levels = brief.levels or ((shared.deputies, brief.heard + brief.written),)
-        reported = "、".join(f"{count}名{level}" for level, count in levels) + "向选民报告履职情况"
+        reported = "、".join(f"{count}名{level}" for level, count in levels) + f"{_to_whom(brief)}报告履职情况"
         rated = f"，{brief.rated}名接受测评" * (0 < brief.rated < brief.heard + brief.written)
         reported += f"（其中{brief.written}名书面述职{rated}）" * bool(brief.written)
         return f"为密切代表与选民的联系，{days}，{held}。{reported}{'，' if came else '。'}{came}{chair}"
@@ -77,7 +82,7 @@ def next_steps(brief: NewsBrief) -> str:
     """Return what the office typed for the year; else what the plan lays down, whatever the results are."""
     shared, words = brief.round, brief.round.words
     if typed := brief.substance.next_steps:
-        return typed if typed.startswith("下一步") else f"下一步，{typed}"
+        return whole_sentences(typed if typed.startswith("下一步") else f"下一步，{typed}")
     if not brief.rated or shared.decides or shared.rates_again:
         return ""
     who, measures = "代表" if shared.about_deputies else words.party, "对照意见制定整改措施"
@@ -95,10 +100,7 @@ def outcome(brief: NewsBrief) -> str:
     held = _reported_and_rated(brief) or f"会议{voting_on(brief.round, brief.rated)}"
     if brief.chosen:
         return f"{held}，确定的项目是：{in_a_row(brief.chosen)}。"
-    if len(brief.grades) == 1:
-        return f"{held}，{'述职代表' * held.startswith('会上')}{'均' * (brief.rated > 1)}获评“{brief.grades[0][0]}”。"
-    grades = "，".join(f"“{grade}”的{count}{brief.round.words.counted}" for grade, count in brief.grades)
-    return f"{held}，获评{grades}。" if grades else f"{held}。"
+    return f"{held}。"
 
 
 def _reported_and_rated(brief: NewsBrief) -> str:

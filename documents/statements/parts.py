@@ -9,6 +9,8 @@ from documents.placeholder import P
 from documents.statements.headings import lowered, stands_alone
 
 NUMERALS = "一二三四五六七八九十"
+_PAUSES = "，；：、,;:"
+_SENTENCE_END = re.compile("[。！？….!?][”’）)]*$")
 _ONLY_A_COUNT = re.compile(r"[^，；：。\n\d]+\d+(?:人次|[人名条项件个])。")  # 评议中共提出问题1项。
 
 
@@ -20,6 +22,20 @@ class PartRow:
 
 def paragraphs(*texts: str) -> str:
     return "\n".join(filter(None, texts))
+
+
+def whole_sentences(typed: str) -> str:
+    """Join typed lines that do not end a sentence to the next, and close the last. Only punctuation is added."""
+    lines = [line.strip() for line in typed.splitlines() if line.strip()]
+    joined = ""
+    for place, line in enumerate(lines, 1):
+        if _SENTENCE_END.search(line) or stands_alone(line):
+            joined += f"{line}\n"
+        elif place == len(lines) or stands_alone(lines[place]):
+            joined += f"{line}\n" if line.endswith(("：", ":")) else f"{line.rstrip(_PAUSES)}。\n"
+        else:
+            joined += line if line[-1] in _PAUSES else f"{line}；"
+    return joined.rstrip("\n")
 
 
 def short_body(name: str) -> str:

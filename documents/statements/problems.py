@@ -49,7 +49,6 @@ def total_of(counts: Iterable[ProblemCounts]) -> ProblemCounts:
 def problems_accounted(
     counts: ProblemCounts,
     *,
-    kinds: int = 0,
     still_open: Iterable[OpenRow] = (),
     has_list: bool = True,
     self_found: int = 0,
@@ -60,7 +59,7 @@ def problems_accounted(
 ) -> str:
     """One sentence whose figures add up; none if nothing was raised.
 
-    `kinds`: how many lines above stand for all problems. `still_open`: who has the open ones.
+    `still_open`: who has the open ones.
     `has_list`: the plan keeps rectification lists here, so that a decision is expected.
     `self_found`: those that nobody else raised. `measures_due`: the last deadline of those that only need a measure.
     `brought`: those that an earlier year left open. `reopened`: those that were resumed on a voter's word.
@@ -75,7 +74,7 @@ def problems_accounted(
     rest = f"其余{listed}项" * bool(counts.referred)
     if counts.undecided == listed:
         return f"评议中共提出问题{counts.raised}项{referred}{f'，{rest}尚未明确处理意见' * has_list}。"
-    whole = f"上述问题归为{kinds}类，共{counts.raised}项" if kinds else f"共梳理问题{counts.raised}项"
+    whole = f"共梳理问题{counts.raised}项"
     whole += f"（含往年转入{brought}项）" * bool(brought)
     if counts.measured == listed:
         own = f"，{'其中' * (not referred)}自查{self_found}项" if self_found else ""
@@ -85,7 +84,7 @@ def problems_accounted(
             due = f"{each}已逾期" if overdue == listed else f"有{overdue}项已逾期，其余{due}"
         return f"{whole}{referred}{own}，{rest}{each}已制定整改措施，{due}。{_resumed(reopened)}"
     upheld = f"（其中{ITEM_UPHELD}{counts.upheld}项）" if counts.upheld else ""
-    names = "、".join(map(_open_with, still_open))
+    names = _open_with(tuple(still_open))
     others = (
         ("已办结", counts.solved, ""),
         ("已制定整改措施", counts.measured, ""),
@@ -124,7 +123,7 @@ def earlier_measures(earlier: EarlierMeasures | None) -> str:
         "尚未办结": counts.still_open,
     }
     counted = "，".join([whole, *(f"{end}{count}项" for end, count in ends.items() if count)])
-    names = "；".join(map(_open_measure, earlier.measures)) or "、".join(map(_open_with, earlier.still_open))
+    names = _open_measures(earlier.measures) or _open_with(earlier.still_open)
     named = f"尚未办结的是：{names}。" * bool(names)
     return f"{counted}。{named}{_overdue(earlier.overdue)}{_resumed(earlier.reopened)}"
 
@@ -136,13 +135,22 @@ def deadline_in_brackets(due: date | str | None) -> str:
     return f"（{due}）" if isinstance(due, str) else f"（完成时限{day_words(due)}）"
 
 
-def _open_measure(row: MeasureRow) -> str:
-    return f"{row.name}“{_bare(row.problem)}”" + deadline_in_brackets(row.due_on)
+def _open_measures(rows: Sequence[MeasureRow]) -> str:
+    """Name each with its deadline. A day that all share is said once."""
+    named, days = [f"{row.name}“{_bare(row.problem)}”" for row in rows], {row.due_on for row in rows}
+    if len(rows) > 1 and len(days) == 1 and isinstance(day := days.pop(), date):
+        return f"{'；'.join(named)}。完成时限均为{day_words(day)}"
+    return "；".join(name + deadline_in_brackets(row.due_on) for name, row in zip(named, rows, strict=True))
 
 
-def _open_with(row: OpenRow) -> str:
-    day = row.due_on
-    return f"{row.name}{row.items}项" + (f"（完成时限{'最迟为' * row.has_earlier}{day_words(day)}）" if day else "")
+def _open_with(rows: Sequence[OpenRow]) -> str:
+    """Name who has how many open items, and their last deadline. A day that all share is said once."""
+    named, days = [f"{row.name}{row.items}项" for row in rows], {row.due_on for row in rows}
+    if len(rows) > 1 and len(days) == 1 and (day := days.pop()):
+        are = "最迟为" if any(row.has_earlier for row in rows) else "均为"
+        return f"{'、'.join(named)}，完成时限{are}{day_words(day)}"
+    deadlines = (row.due_on and f"（完成时限{'最迟为' * row.has_earlier}{day_words(row.due_on)}）" for row in rows)
+    return "、".join(name + (deadline or "") for name, deadline in zip(named, deadlines, strict=True))
 
 
 def problems_not_taken_up(reasons: Iterable[tuple[str, str]], *, is_partial: bool = False) -> str:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Literal, assert_never, cast
 from documents.statements.count import ballots
 from documents.statements.parts import in_a_row
 from documents.statements.result import results, was_told
-from documents.statements.speeches import ADDRESSES, leaders_turn, on_the_agenda
+from documents.statements.speeches import ADDRESSES, leaders_turn
 
 if TYPE_CHECKING:
     from documents.facts import MeetingRecord, ResultBulletin, Round, SpokenRow
@@ -135,7 +135,7 @@ def business(minutes: OfMinutes) -> str:
     done = (
         met(shared, minutes.title, minutes.place),
         hearing_of(shared, len(heard), heard) if heard else "",
-        f"进行{discussing(shared)}" if minutes.spoken or minutes.discussion == "held" else "",
+        f"进行{discussing(shared)}" if minutes.spoken or minutes.had_discussion else "",
         f"开展{shared.words.secret_vote}" if minutes.issued and not minutes.title.endswith("票决") else "",
     )
     chair = f"会议由{minutes.host}主持。" if minutes.host else ""
@@ -176,17 +176,9 @@ def what_was_said(shared: Round, spoken: Iterable[SpokenRow]) -> str:
 
 
 def unminuted_discussion(minutes: OfMinutes) -> str:
-    """Return the sentence for questions and comments of which no word was typed; empty if the agenda has none."""
+    """Return the sentence for questions and comments of which no word was typed, if the run sheet shows them."""
     step = agenda_words(minutes.round.words, decides=minutes.round.decides)["questions"]
-    match minutes.discussion:
-        case "held":
-            return f"会议进行了{step}。"
-        case "foreseen":
-            return on_the_agenda(step)
-        case "":
-            return ""
-        case _:
-            assert_never(minutes.discussion)
+    return f"会议进行了{step}。" if minutes.had_discussion else ""
 
 
 def the_vote(minutes: OfMinutes) -> str:

@@ -103,15 +103,21 @@ def public_opinions(report: PresidiumReport) -> str:
     public = report.kinds_raised.public
     if not public.count:
         return ""
-    return _counted("反映公共事项的意见", public, "涉及") + _handled(report.matters, report.round.year)
+    handled = _handled(report.matters, report.round.year, report.matters_annex)
+    return _counted("反映公共事项的意见", public, "涉及") + handled
+
+
+def named_topics(kind: OfKind) -> tuple[str, ...]:
+    """Return the commonest topics, each with its count."""
+    return tuple(f"{topic}（{count}条）" for topic, count in kind.topics[:NAMED_TOPICS])
 
 
 def _counted(name: str, kind: OfKind, verb: str) -> str:
-    topics = "、".join(f"{topic}（{count}条）" for topic, count in kind.topics[:NAMED_TOPICS])
+    topics = "、".join(named_topics(kind))
     return f"{name}{kind.count}条{referred_among(kind.referred, kind.set_aside)}{topics and f'，主要{verb}'}{topics}。"
 
 
-def _handled(handled: MattersHandled, year: int) -> str:
+def _handled(handled: MattersHandled, year: int, annex: str) -> str:
     if not handled.matters:
         return ""
     clauses = [f"已归纳为{handled.matters}件"]
@@ -122,4 +128,5 @@ def _handled(handled: MattersHandled, year: int) -> str:
         clauses.append(f"{some}{day}交{units}办理")
     clauses += [f"已答复{handled.answered}件"] * bool(handled.answered)
     clauses += [f"已办结{handled.done}件"] * bool(handled.done)
-    return "，".join(clauses) + "。" + f"另有{handled.loose}条意见尚待交办。" * bool(handled.loose)
+    loose = f"另有{handled.loose}条意见尚待交办。" * bool(handled.loose)
+    return f"{'，'.join(clauses)}{annex and f'（见{annex}）'}。{loose}"

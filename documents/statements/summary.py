@@ -15,9 +15,10 @@ if TYPE_CHECKING:
 def parts(summary: MeetingSummary) -> tuple[tuple[PartRow, ...], tuple[PartRow, ...]]:
     """Those before the table of results, and those after it."""
     shared, demands = summary.round, summary.text_of("demands")
+    has_questions = summary.spoken or summary.had_discussion
     before = (
         (hall_words(shared).hearing, _heard(summary)),
-        (f"{discussing(shared)}{'和提问' if summary.spoken or summary.discussion else '意见'}", _discussed(summary)),
+        (f"{discussing(shared)}{'和提问' if has_questions else '意见'}", _discussed(summary)),
         (shared.words.secret_vote, summary.vote_held),
     )
     closing = last_item(pledge=bool(summary.pledges), leadership=summary.leaders_turn)

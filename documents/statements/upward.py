@@ -12,7 +12,7 @@ from documents.statements.count import day_words, session_fell_short
 from documents.statements.feedback import carried_opinions, referred_among, referred_opinions, written_on_ballots
 from documents.statements.notices import counted
 from documents.statements.own_steps import steps_done
-from documents.statements.parts import NUMERALS, PartRow, in_a_row, numbered, paragraphs
+from documents.statements.parts import NUMERALS, PartRow, in_a_row, numbered, paragraphs, whole_sentences
 from documents.statements.plan import concerned
 from documents.statements.problems import earlier_measures
 from documents.statements.proceedings import (
@@ -34,17 +34,8 @@ if TYPE_CHECKING:
     from documents.facts import DeferredRow, PresidiumReport
     from documents.facts.upward import JoinedMeeting, ObjectionRow
 
-NAMED_PROBLEMS = 3  # how many problems the text names if an annex lists them all
 NAMED_UNITS = 8
 SHARES = {Fraction(1, 2): "一半", Fraction(1, 3): "三分之一", Fraction(1, 4): "四分之一", Fraction(1, 5): "五分之一"}
-
-
-class PoorResult(NamedTuple):
-    """A subject with a poor result. `grade` is set only if the grade is what makes the result poor."""
-
-    name: str
-    grade: str = ""
-    is_last: bool = False
 
 
 class Published(NamedTuple):
@@ -65,11 +56,9 @@ def parts(report: PresidiumReport, *, with_head_counts: bool = False) -> tuple[P
         _voters_present(report) * with_head_counts,
         _ballots_cast(report) * with_head_counts,
     )
-    # The text may say how many kinds “the problems above” are only if it is the generated draft and names them all.
-    is_partial = "problems" in dict(report.typed_sections) or _named_problems(report) != report.main_problems
-    is_partial = is_partial or bool(report.substance.opinions) or _names_topics(report)
-    account = (replace(report, kinds=0) if is_partial else report).account
-    account += ("已登记的问题见附件2。" if report.stated.problems else "详见附件2。") * bool(report.measures)
+    account = report.account
+    if report.measures:
+        account += f"{'已登记的问题见' if report.stated.problems else '详见'}{report.measures_annex}。"
     coverage = _whole_year(report) + _term_coverage(report)
     basics = _who_reported(report) + came + coverage
     results = (f"{words.vote}结果", paragraphs(_results(report, cast), _comments(report), _after_the_results(report)))
@@ -78,7 +67,7 @@ def parts(report: PresidiumReport, *, with_head_counts: bool = False) -> tuple[P
         results = (f"评议和{words.vote}情况", _hearing(report, cast))
         account = "" if report.substance.opinions and not (report.has_list or report.stated.problems) else account
     basics += _deliveries(report) + _pending(report)
-    use, steps = use_of_results(report), report.text_of("next_steps")
+    use, steps = use_of_results(report), whole_sentences(report.text_of("next_steps"))
     return numbered(
         (
             ("基本情况", paragraphs(basics, _changes_to_the_list(report), steps_done(report.own_steps, words))),
@@ -99,11 +88,6 @@ def _part_on_problems(report: PresidiumReport, account: str) -> tuple[str, str]:
         return part_on_opinions(report, paragraphs(report.text_of("problems"), account))
     heading = "主要问题和整改安排" if account and report.has_list else "主要问题"
     return heading, paragraphs(report.text_of("problems"), _referred_or_set_aside(report) + account)
-
-
-def _names_topics(report: PresidiumReport) -> bool:
-    """Return whether the report names the subjects' own problems by their topics."""
-    return bool(report.kinds_raised.public.count and report.kinds_raised.conduct.topics)
 
 
 def _guests(report: PresidiumReport) -> str:
@@ -292,16 +276,13 @@ def _all_solved(report: PresidiumReport) -> bool:
     return report.closed == report.problems > report.brought
 
 
-def _named_problems(report: PresidiumReport) -> tuple[str, ...]:
-    return report.main_problems[:NAMED_PROBLEMS] if report.measures else report.main_problems
-
-
 def main_problems(report: PresidiumReport) -> str:
-    """Return the main opinions where the office chose any, and else the first problems of its lists."""
+    """Return the opinions that the office ticked, or else the commonest topics with their counts."""
     if report.substance.opinions:
         return "" if report.is_of_a_hearing else main_opinions(report.substance.opinions, during="评议中")
-    named = () if _names_topics(report) else _named_problems(report)
-    return f"查找出的问题主要有：{'；'.join(named)}{'等' * (named != report.main_problems)}。" if named else ""
+    if report.kinds_raised.public.count:  # the part that tells the two kinds apart names the topics
+        return ""
+    return f"反映的问题主要是{'、'.join(report.main_problems)}。" if report.main_problems else ""
 
 
 def next_steps(report: PresidiumReport) -> str:
@@ -318,7 +299,7 @@ def next_steps(report: PresidiumReport) -> str:
     has_earlier = bool(report.earlier and report.earlier.counts.still_open)
     steps += ["继续督办尚未办结的整改事项"] * (is_open or has_earlier)
     steps += ["跟踪公共事项的办理"] * (not report.matters.is_finished)
-    if not steps and (report.poor or report.unnamed) and not report.round.decides:
+    if not steps and (report.poor.named or report.unnamed) and not report.round.decides:
         steps.append(f"用好{words.vote}结果，督促{words.party}改进{words.duty}")
     can_schedule = coverage and coverage.is_asked and coverage.knows_the_term and coverage.has_years_left
     if coverage and can_schedule and report.rated_count and coverage.seated > coverage.heard:
@@ -326,14 +307,6 @@ def next_steps(report: PresidiumReport) -> str:
     return "".join(
         f"{f'{numeral}是' * (len(steps) > 1)}{step}。" for numeral, step in zip(NUMERALS, steps, strict=False)
     )
-
-
-def _poor(report: PresidiumReport) -> str:
-    names: dict[str, list[str]] = {}
-    for row in report.poor:
-        why = f"被评为“{row.grade}”" if row.grade else "排名靠后" if row.is_last else "得票情况较差"
-        names.setdefault(why, []).append(row.name)
-    return "".join(f"{why}的有：{in_a_row(named)}。" for why, named in names.items())
 
 
 def meetings_held(report: PresidiumReport) -> str:
@@ -473,7 +446,7 @@ def _results(report: PresidiumReport, ballots: str = "") -> str:
     """Return the paragraph on results: first the outcome, then the votes and the rule behind it."""
     if not report.rated_count:
         return ""
-    words, annex = report.round.words, f"附件{'1' * bool(report.measures)}"
+    words, annex = report.round.words, report.results_annex
     said = ""
     if (stated := report.stated.reported) > report.deputy_count + _joined_count(report):
         said = f"全年述职的{stated}名代表中，以下统计的是其中{report.rated_count}名的{words.vote}结果。"
@@ -481,10 +454,10 @@ def _results(report: PresidiumReport, ballots: str = "") -> str:
     said += f"确定的项目是：{'；'.join(report.chosen)}。" if report.chosen else ""
     said += (
         _why_unlisted(report)
-        + _poor(report)
+        + report.poor_results
         + ballots
         + _votes_in_all(report)
-        + _best_and_worst(report)
+        + _unanimous(report)
         + the_rule(report.round, report.rule)
         + _told(report)
         + _published(report)
@@ -497,7 +470,7 @@ def _results(report: PresidiumReport, ballots: str = "") -> str:
 def _why_unlisted(report: PresidiumReport) -> str:
     """Return the sentence on why a report to an outside body has neither results nor a count of grades."""
     shared, vote = report.round, report.round.words.vote
-    if report.results or report.grade_summary:
+    if report.results or report.grade_summary or report.poor_results:
         return ""
     if report.all_told_in_hall:
         return f"{vote}结果不在本报告中列出。"
@@ -506,7 +479,7 @@ def _why_unlisted(report: PresidiumReport) -> str:
 
 
 def _votes_in_all(report: PresidiumReport) -> str:
-    """Return the total votes for each grade, and the share of the better half of the grades.
+    """Return the total votes for each grade, and the share of those that count to pass, or else of the better half.
 
     Return "" if any result is private, because the totals could reveal it.
     """
@@ -516,37 +489,37 @@ def _votes_in_all(report: PresidiumReport) -> str:
     votes = Counter({"弃权": sum(row.abstained for row in report.results)})
     for row in report.results:
         votes.update({cell.grade: cell.count for cell in row.cells})
-    half = len(shared.grades) // 2
+    half = report.poor.passing_grades or len(shared.grades) // 2
     better, others = (
         [name for name in names if votes[name]] for names in (shared.grades[:half], (*shared.grades[half:], "弃权"))
     )
-    top, rest = ("、".join(f"{name}{votes[name]}票次" for name in names) for names in (better, others))
-    if top and rest:
-        of, base = report.rate_base
-        rate = _percent(sum(votes[name] for name in better), of or votes.total())
-        top += f"，{'合计' * (len(better) > 1)}占{base and f'{base}的'}{rate}{base and f'（各人基数合计{of}）'}"
-    without = "（不含无效票）" * any(row.invalid_rows for row in report.results)
-    return f"总计{votes.total()}票次{without}：{'；'.join(filter(None, (top, rest)))}。" if votes.total() else ""
+    if not votes.total():
+        return ""
+    of, base = report.rate_base
+    of = of or votes.total()
+    top, rest = ([f"{name}{votes[name]}票次" for name in names] for names in (better, others))
+    if of < votes.total():  # the base leaves the abstentions out
+        rest = [f"{name}{votes[name]}票次" for name in others if name != "弃权"]
+    elif of > votes.total():
+        rest.append(f"无效或未投{of - votes.total()}票次")
+    rate = _percent(sum(votes[name] for name in better), of)
+    share = f"，{'合计' * (len(better) > 1)}占{rate}" if top and rest else ""
+    if base:
+        whole = f"按{base}计，共{of}票次"
+    else:
+        whole = f"总计{of}票次" + "（不含无效票）" * any(row.invalid_rows for row in report.results)
+    return f"{whole}：{'；'.join(filter(None, ('、'.join(top) + share, '、'.join(rest))))}。"
 
 
-def _best_and_worst(report: PresidiumReport) -> str:
-    """Return how many deputies got the top grade from all voters, and how many got good grades from at most half.
-
-    This is said only in a hearing's report that has no summary of overall grades.
-    """
-    grades = report.round.grades
+def _unanimous(report: PresidiumReport) -> str:
+    """Return how many deputies got the top grade from all voters, in a hearing's report that has no overall grades."""
     if not (report.is_of_a_hearing and _votes_in_all(report)) or report.grade_summary:
         return ""
-    better, unanimous, short = grades[: len(grades) // 2], 0, 0
+    best, count = report.round.grades[0], 0
     for row in report.results:
         votes = Counter({cell.grade: cell.count for cell in row.cells})
-        cast = votes.total() + row.abstained + row.invalid_rows
-        unanimous += votes[grades[0]] == cast
-        short += 2 * sum(votes[grade] for grade in better) <= cast
-    said = _counted(
-        ((f"{{}}名代表获全票{grades[0]}", unanimous), (f"{{}}名代表的{'、'.join(better)}票未过半数", short))
-    )
-    return said and f"{said}。"
+        count += votes[best] == votes.total() + row.abstained + row.invalid_rows
+    return f"{count}名代表获全票{best}。" * bool(count)
 
 
 def _told(report: PresidiumReport) -> str:

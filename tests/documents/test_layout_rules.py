@@ -41,6 +41,19 @@ def test_no_word_is_torn(title: str) -> None:
     assert not starts & {"26", "委会", "评议", "测评", "年区", "代表大"}
 
 
+@pytest.mark.parametrize(
+    ("title", "word"),
+    [
+        ("云岭镇人民代表大会主席团办公室关于做好2027年度有关事项的通知", "做好"),
+        ("云岭镇人民代表大会2027年第二批民生实事候选项目表决票", "第二批"),
+        ("青溪县人民政府贯彻落实义务教育均衡发展专项资金绩效审议票", "均衡"),
+        ("青溪县农村人居环境整治和饮用水源保护专题询问征集问题一览", "饮用水"),
+    ],
+)
+def test_any_word_stays_whole_at_any_width(title, word):
+    assert [line for line in range(10, 24) if not any(word in part for part in shape_title(title, line))] == []
+
+
 @given(st.text(alphabet="青溪县人大常委会关于召开述职评议会的通知2026年（）《》、", max_size=70))
 def test_shaping_loses_nothing(title: str) -> None:
     assert "".join(shape_title(title)) == title

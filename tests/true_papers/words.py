@@ -92,7 +92,7 @@ def _ruled_out(record: Record, text: Text) -> Iterator[tuple[str, str]]:
         of_units = case.subject in {"department", "matter"} and not case.decides
         named = [name for name in record.rated if of_units or (chosen and record.is_chosen(name))]
         yield from (("a name", name) for name in record.invited if name not in named)
-        yield from [("a private result", "获评")] * (case.told == "private")
+        yield from [("a private result, or a judgement of people", "获评")] * (case.told == "private" or not of_units)
     yield "a comment that nobody has read", f"{facts.COMMENT}|未予转告"
     yield "another subject", "|".join(_of_other_subjects(record, text))
     if text.box is not record.run_off:

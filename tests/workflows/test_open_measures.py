@@ -10,7 +10,6 @@ from documents.statements.count import day_words
 from evaluation.base.roster.models import Deputy, Mandate, Term
 from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.actions.choosing import choose_deputies
 from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.models import Plan
@@ -34,7 +33,7 @@ from evaluation.cycle.result.models import Objection, Result
 from evaluation.cycle.result.papers.results import feedback_letter
 from evaluation.cycle.result.raised.actions import reword_raised
 from tests.evaluation.cycle.rectification.deciding import fill, sheet_about
-from tests.evaluation.cycle.rectification.five import CODES, EXIT, LAMPS, ROAD, WATER, listed, raise_five, solved
+from tests.evaluation.cycle.rectification.five import CODES, EXIT, LAMPS, ROAD, raise_five, solved
 from tests.evaluation.cycle.rectification.test_following import text_of
 from tests.evaluation.cycle.rectification.test_sheets import sheet
 from tests.evaluation.cycle.result.raised.town import TANG, Town
@@ -177,22 +176,6 @@ def test_what_was_marked_as_a_problem_comes_ticked_on_the_deputys_sheet(people):
     assert (about.items.count(), about.problem_decisions.count()) == (4, 1)
 
 
-def test_the_report_ranks_problems_by_how_often_they_were_raised_about_anybody(people):
-    plan = year_of(people)
-    five = raise_five(after_the_meeting(plan))
-    items = {text: listed(opinion, people.insider) for text, opinion in five.items() if text != ROAD}
-    decide_problem(
-        assessment=five[ROAD].assessment, raised=five[ROAD], problem=ROAD, part_of=items[WATER], by=people.insider
-    )
-    other = plan.assessments.get(mandate=people.other_mandate)
-    for _again in range(2):
-        again = Opinion.objects.create(
-            assessment=other, text=EXIT, heard_on=timezone.localdate(), is_problem=True, state="kept"
-        )
-    listed(again, people.insider)
-    assert presidium_report(plan).main_problems[:3] == (EXIT, WATER, LAMPS)
-
-
 def test_the_report_names_no_leader_where_there_is_none_and_plans_nothing_after_the_term(people):
     plan = year_of(people)
     plan.assessments.update(reviewer=None)
@@ -325,13 +308,3 @@ def test_the_years_table_does_not_count_what_was_carried_over_as_mended(people):
         about.items.create(problem=problem, source="self", state=state)
     page = sign_in(people.insider).get(reverse("year_of", args=[about.plan.code])).text
     assert ('done">2/2' in page, "1/2，1项转入以后年度" in page) == (False, True)
-
-
-def test_problems_raised_equally_often_are_named_by_turns_and_alike_ones_last(people):
-    plan = year_of(people)
-    first, other = after_the_meeting(plan), plan.assessments.get(mandate=people.other_mandate)
-    said = [(first, "村口路灯不亮"), (first, "路灯不亮"), (first, "村道\n\n太窄"), (other, "河水发臭")]
-    for about, text in said:
-        raised = {"text": text, "heard_on": timezone.localdate(), "is_problem": True, "state": "kept"}
-        listed(Opinion.objects.create(assessment=about, **raised), people.insider)
-    assert presidium_report(plan).main_problems == ("村口路灯不亮", "河水发臭", "村道 太窄", "路灯不亮")

@@ -132,7 +132,8 @@ def left_in(out: Path) -> tuple[list[Any], dict[str, str]]:
 def test_the_year_comes_to_its_end(year: Played) -> None:
     totals, papers = left_in(year.out)
     assert year.plan.state == PlanState.FINISHED
-    assert not Todo.objects.exists()
+    unanswered = year.plan.matters.filter(replied_on=None).count()
+    assert list(Todo.objects.values_list("kind", flat=True)) == ["matters.follow"] * unanswered
     assert Bundle.objects.get(plan=year.plan).size > 0
     assert any("实施方案" in name for name in papers)
     assert any("述职报告汇编" in name for name in papers)
@@ -193,8 +194,8 @@ def test_papers_say_the_same_whenever_they_are_printed(year: Played) -> None:
     assert [key for key in first if first[key] != later[key]] == []
     assert "2031年" not in "".join(later.values())
     told = [text for key, text in first.items() if key.startswith("feedback_letter")]
-    named = any("提出的问题和建议" in text for text in told)
-    assert named == any(words in first["upward"] for words in ("主要问题", "主要意见")), (
+    named = any(words in text for text in told for words in ("提出的问题和建议", "对您履职的意见"))
+    assert named == any(words in first["upward"] for words in ("主要问题", "主要意见", "对代表履职的意见")), (
         "the report upward knows what the letters say"
     )
 

@@ -89,7 +89,10 @@ class Rules:
         Section.WHO,
         _("Basis for the plan"),
         _("This follows “根据” in the plan document. List the laws and local rules with their reference numbers."),
-        default="有关法律法规和上级人大关于代表述职的规定，按照年度工作安排",
+        default=(
+            "《中华人民共和国全国人民代表大会和地方各级人民代表大会代表法》第五十八条"
+            "和上级人大关于代表述职的规定，按照年度工作安排"
+        ),
     )
     approved_by: Literal["chairs", "committee", "presidium", "nobody"] = rule(
         Kind.ONE_OF,

@@ -31,6 +31,8 @@ ACCEPTS: dict[str, set[str]] = {
     Level.DISTRICT: {Level.DISTRICT, Level.CITY},
     Level.CITY: {Level.PROVINCE},
 }
+# the same article: accepting these is filed with the next higher standing committee, which announces it
+FILED_ABOVE = {Level.CITY, Level.PROVINCE}
 
 
 def papers_of(case: ExitCase) -> dict[str, Paper]:
@@ -57,7 +59,10 @@ def papers_of(case: ExitCase) -> dict[str, Paper]:
     accepted = done.get(ExitState.ACCEPTED)
     meeting = accepted.people if accepted else ""
     if body and (accepted or case.state == ExitState.RESIGNED):
-        papers["decision"] = AcceptanceDecision(**_about(case, accepted), meeting=meeting)
+        is_filed_above = mandate.level in FILED_ABOVE
+        papers["decision"] = AcceptanceDecision(
+            **_about(case, accepted), meeting=meeting, is_filed_above=is_filed_above
+        )
     return papers | (_of_the_end(case, accepted) if mandate.level == congress.level else {})
 
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from documents.facts import PresidiumReport
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.proceedings.course import has_leaders_turn, speeches_at
+from evaluation.cycle.meeting.proceedings.course import leaders_words_at
 from evaluation.cycle.meeting.proceedings.paper_facts import invited_who_came
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import has_reported, rules_of
@@ -17,11 +17,7 @@ from evaluation.cycle.report.duty_totals import duty_totals
 
 def hearing_facts(report: PresidiumReport, plan: Plan, meetings: Sequence[Meeting]) -> dict[str, Any]:
     """Return these fields of the report. All but the leaders' words and the use of results are only for a hearing."""
-    speeches = (speech for meeting in meetings if has_leaders_turn(meeting) for speech in speeches_at(meeting))
-    facts = {
-        "comments": tuple(speech for speech in speeches if speech.kind == "leadership" and speech.text),
-        "use_of_result": rules_of(plan).use_of_result,
-    }
+    facts = {"comments": leaders_words_at(meetings), "use_of_result": rules_of(plan).use_of_result}
     if not (report.is_of_a_hearing and meetings):
         return facts
     silent = {row.name for row in report.silent}

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from documents.facts import PresidiumReport
 from evaluation.cycle.archive.hooks import GRADES_LEAVING
@@ -17,10 +17,12 @@ class CountedGrades:
     private: Counter[str]  # grade → how many of the unnamed are counted under it
     withheld: int
     note_sent: Callable[[], None]
+    # A plan without grades counts whether the votes make each result poor. `private` is then empty.
+    poor_or_not: Counter[bool] = field(default_factory=Counter)
 
 
 def note_given_out(plan: Plan, entry: Entry) -> None:
     """Remember which private grades this paper counts, if any, so that no later one of the year gives them away."""
     report = entry.facts() if entry.kind == "presidium_report" else None
-    if isinstance(report, PresidiumReport) and report.unnamed and report.grade_summary:
+    if isinstance(report, PresidiumReport) and report.counts_private_results:
         GRADES_LEAVING.answer(plan, public_results() | named_by_choice(plan, report.addressee)).note_sent()

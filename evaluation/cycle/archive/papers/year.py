@@ -15,9 +15,8 @@ from documents.facts.upward import DeferredRow, ObjectionRow, ReplacedRow
 from documents.speaking import in_chinese
 from documents.statements.count import day_words
 from documents.statements.own_steps import StepAccount, for_outside
-from documents.statements.raised import NO_MATTERS
 from documents.statements.unnamed import FEWEST_UNNAMED, leaving_out
-from documents.statements.upward import PoorResult, Published
+from documents.statements.upward import Published
 from documents.vocabulary import word_for
 from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.seats.holding import TERM_ENDED, not_ended
@@ -33,6 +32,7 @@ from evaluation.cycle.archive.papers.joined import joined_meetings, joined_plans
 from evaluation.cycle.archive.papers.names_upward import named_by_choice
 from evaluation.cycle.archive.papers.who_reported import all_on_time, who_reported
 from evaluation.cycle.archive.papers.who_told import who_told
+from evaluation.cycle.archive.papers.year_poor_results import poor_results_among, without_names
 from evaluation.cycle.archive.papers.year_results import grades_in_words, meetings_with, year_results
 from evaluation.cycle.archive.queries import without_result
 from evaluation.cycle.meeting.models import Remark
@@ -40,7 +40,6 @@ from evaluation.cycle.meeting.recorded import AS_RECORDED
 from evaluation.cycle.meeting.states import MeetingState, RemarkKind
 from evaluation.cycle.opinion.papers import channels_of
 from evaluation.cycle.opinion.states import Nature
-from evaluation.cycle.plan.ballots.poor_results import poor_grades
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.on_paper import stages_on_paper
 from evaluation.cycle.plan.papers.days import day_of
@@ -54,7 +53,7 @@ from evaluation.cycle.plan.states import MAY_RETURN, Participation, PlanState, S
 from evaluation.cycle.plan.steps import is_demanded
 from evaluation.cycle.plan.subjects import subject_name
 from evaluation.cycle.rectification.papers.upward import problems_of_year
-from evaluation.cycle.rectification.problems.public import matters_handled
+from evaluation.cycle.rectification.problems.public import matters_of_year
 from evaluation.cycle.report.states import ReportState
 from evaluation.cycle.result.follow_up.queries import publications_of
 from evaluation.cycle.result.grading.poor_results import is_poor_result
@@ -96,6 +95,7 @@ def result_bulletin(plan: Plan, publication: Publication | None = None) -> Resul
         **year_results(plan, results) | (_who_else_reported(plan, results) if unpublished else {}),
         made_on=publication.day if publication else day_of(last.notified_at if last else None),
         unpublished=unpublished,
+        poor=without_names(poor_results_among(plan, results)),
         rule=last.rule_text if last else "",
         use_of_result=rules_of(plan).use_of_result,
         joined=joined_meetings(plan, for_everybody=True),
@@ -158,6 +158,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         on_time=all_on_time(plan),
         scheme=cited_title(plan, year["round"]),
         answered=questions.exclude(answer="").exists(),
+        poor=poor_results_among(plan, results),
         told=len(told),
         letters=sum(map(bool, letters_delivered(plan).values())) if plan.is_review or awaits_first_letter(plan) else 0,
         told_on=told[0] if len(set(told)) == 1 else None,
@@ -180,9 +181,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     report = replace(report, none_raised=False) if report.stated.problems else report
     report = report if report.results else replace(report, measures=())
     if is_within_the_office(parties.addressee, plan.congress):
-        return with_occasion(
-            replace(report, poor=() if report.round.decides else _poor_results(plan, results)), results
-        )
+        return with_occasion(report, results)
     chosen = named_by_choice(plan, parties.addressee)
     joined = joined_meetings(plan, with_private=False, also=chosen)
     earlier = report.earlier and replace(report.earlier, measures=())
@@ -218,16 +217,6 @@ def _chosen(plan: Plan) -> tuple[str, ...]:
     return tuple(name for meeting in held for name in chosen_projects(meeting))
 
 
-def _poor_results(plan: Plan, results: QuerySet[Result]) -> tuple[PoorResult, ...]:
-    rules = rules_of(plan)
-    rated = results.select_related("assessment__mandate__deputy").prefetch_related("grades")
-    return tuple(
-        PoorResult(result.assessment.subject.name, result.grade * (result.grade in poor_grades(rules)), result.is_last)
-        for result in rated.order_by("assessment__order", "pk")
-        if is_poor_result(result, rules)
-    )
-
-
 def _without_reasons(report: PresidiumReport) -> PresidiumReport:
     """Remove the reasons why deputies did not speak or left the list. They are often illnesses, and stay internal."""
     return replace(
@@ -251,7 +240,10 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
     names = {row.name for row in public["results"]}
     counted = GRADES_LEAVING.answer(plan, named)
     # If all private results have the same grade, the summary would reveal that of a deputy named for an open item.
-    is_telling = len(counted.private) == 1 and bool(report.still_open)
+    is_telling = len(counted.private or counted.poor_or_not) == 1 and bool(report.still_open)
+    poor = poor_results_among(plan, results.filter(named))
+    if not (is_telling or report.round.decides):
+        poor = replace(poor, judged=poor.judged + counted.poor_or_not.total(), unnamed=counted.poor_or_not[True])
     grades = Counter(row.grade for row in public["results"]) + counted.private
     summary = "" if is_telling else grades_in_words(plan, grades, report.round.words.counted)
     is_too_few = 0 < len(report.results) - len(public["results"]) < FEWEST_UNNAMED
@@ -260,6 +252,7 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
         round=replace(report.round, scores=tuple(row for row in report.round.scores if row.name in names)),
         results=public["results"],
         grid=public["grid"],
+        poor=poor,
         unnamed=len(report.results) - len(public["results"]),
         has_private_names=names != published,
         grade_summary=leaving_out(summary, counted.withheld, report.round.words.counted),
@@ -415,5 +408,5 @@ def _rectification(plan: Plan, results: QuerySet[Result], day: date | None, rais
     has_any = problems["problems"] or raised.may_have_problem or has_public
     return problems | {
         "none_raised": not (has_any or unknown) and results.exists(),
-        "matters": matters_handled(plan, raised.entries, day) if has_public else NO_MATTERS,
+        **(matters_of_year(plan, raised.entries, day) if has_public else {}),
     }

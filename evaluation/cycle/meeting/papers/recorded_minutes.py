@@ -3,13 +3,13 @@
 from dataclasses import replace
 from typing import Any
 
-from documents.statements.speeches import ADDRESSES, SpeechRow, leader_commented
+from documents.statements.speeches import leader_commented
 from evaluation.cycle.meeting.count.recorded_words import announcement_words, recorded_words
 from evaluation.cycle.meeting.models import Meeting, RecordedTally
 from evaluation.cycle.meeting.proceedings.course import has_leaders_turn
 from evaluation.cycle.meeting.proceedings.paper_facts import with_post
 from evaluation.cycle.meeting.proceedings.spelling import respelling
-from evaluation.cycle.meeting.queries import agenda_of, done_steps, rules_of
+from evaluation.cycle.meeting.queries import agenda_of, done_steps
 from evaluation.cycle.meeting.recorded import AS_RECORDED
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import deputy_row
@@ -32,25 +32,19 @@ def as_recorded(minutes: dict[str, Any], tally: RecordedTally) -> dict[str, Any]
         "reporting": (*on_agenda, *(row for row in minutes["reporting"] if row not in on_agenda)),
         "listed": unheard,
         "written": tuple(replace(row, reason="") if row.reason == AS_RECORDED else row for row in minutes["written"]),
-        **_speeches_as_stated(minutes, tally.meeting),
+        **_leader_as_stated(minutes, tally.meeting),
         "recorded": recorded_words(tally),
         "announcement": announcement_words(tally),
     }
 
 
-def _speeches_as_stated(minutes: dict[str, Any], meeting: Meeting) -> dict[str, Any]:
-    """Without a run sheet, the plan's speeches stand as items of the agenda, and the named leader's as made."""
+def _leader_as_stated(minutes: dict[str, Any], meeting: Meeting) -> dict[str, Any]:
+    """Without a run sheet, the leader whom the office named is taken to have spoken."""
     if meeting.adds_to_id or done_steps(meeting):
         return {}
-    rules, minuted = rules_of(meeting), {row.kind for row in minutes["speeches"]}
-    foreseen = [
-        SpeechRow(kind, is_foreseen=True)
-        for kind in ADDRESSES
-        if kind in rules.sequence and kind not in {*minuted, "leadership"}
-    ]
     leader = with_post(meeting, respelling(meeting)(meeting.commenting_leader)) if has_leaders_turn(meeting) else ""
     stated = (leader_commented(leader, decides=minutes["round"].decides),) if leader else ()
-    return {"speeches": (*minutes["speeches"], *foreseen), "leaders": minutes["leaders"] or stated}
+    return {"leaders": minutes["leaders"] or stated}
 
 
 def _is_vote_alone(plan: Plan) -> bool:

@@ -1,10 +1,14 @@
 """What happened at a meeting, from its run sheet and its list: the minutes say this and no more."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, cast
+
+from django.utils import timezone
 
 from documents.facts import DeputyRow
 from documents.facts.minutes import ReasonRow
+from documents.statements.count import day_words
 from documents.statements.speeches import ADDRESSES, Address, SpeechRow
 from documents.vocabulary import DECISION, reword
 from evaluation.base.core.pages.per_page import once_per_page
@@ -106,7 +110,7 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
         "excused": tuple(ReasonRow(name=person.name, reason=_leave(person)) for person in excused),
         "speeches": tuple(speeches),
         "leader_comments": _has_comment(meeting),
-        "discussion": _discussion(meeting, done),
+        "had_discussion": _had_discussion(meeting, done),
         "leader_spoke": steps.LEADERSHIP in done and not _skipped(done[steps.LEADERSHIP]),
         "opened": (steps.SIGN_IN if is_short(meeting) else steps.QUORUM) in done,
         "closed": steps.CLOSE in done,
@@ -139,14 +143,34 @@ def speeches_at(meeting: Meeting) -> Iterator[SpeechRow]:
             yield row._replace(speaker=leader, is_comment=_has_comment(meeting), is_demand=bool(leader))
 
 
-def _discussion(meeting: Meeting, done: Mapping[str, StepDone]) -> str:
-    """Return what is known of questions and comments: "held", "foreseen", or nothing if they were all skipped."""
+def leaders_words_at(meetings: Sequence[Meeting]) -> tuple[SpeechRow, ...]:
+    """Return what leaders said, for a paper about all these meetings. Words that were not said at each name theirs."""
+    said_at: dict[SpeechRow, list[Meeting]] = defaultdict(list)
+    for meeting in filter(has_leaders_turn, meetings):
+        for speech in speeches_at(meeting):
+            if speech.kind == steps.LEADERSHIP and speech.text:
+                said_at[speech].append(meeting)
+    name_of = _telling_apart(meetings)
+    return tuple(
+        speech if {*there} == {*meetings} else speech._replace(meetings="、".join(map(name_of, there)))
+        for speech, there in said_at.items()
+    )
+
+
+def _telling_apart(meetings: Sequence[Meeting]) -> Callable[[Meeting], str]:
+    """Return the shortest way of naming a meeting in which no two of these have the same name."""
+    if len({meeting.group_id for meeting in meetings} - {None}) == len(meetings):
+        return lambda meeting: f"{meeting.group.name if meeting.group else ''}会议"
+    if len({meeting.title for meeting in meetings}) == len(meetings):
+        return lambda meeting: meeting.title
+    return lambda meeting: f"{day_words(timezone.localdate(meeting.starts_at))}{meeting.place}的会议"
+
+
+def _had_discussion(meeting: Meeting, done: Mapping[str, StepDone]) -> bool:
+    """Return whether questions and comments were taken. A stored meeting can have such a step for each deputy."""
     if meeting.adds_to_id or steps.QUESTIONS not in rules_of(meeting).sequence:
-        return ""
-    # a stored meeting can have a step of questions for each deputy
-    if taken := [turn for key, turn in done.items() if key.partition(":")[0] == steps.QUESTIONS]:
-        return "" if all(map(_skipped, taken)) else "held"
-    return "foreseen"
+        return False
+    return any(not _skipped(turn) for key, turn in done.items() if key.partition(":")[0] == steps.QUESTIONS)
 
 
 def silent_at(meeting: Meeting, only: Assessment | None = None) -> set[str]:

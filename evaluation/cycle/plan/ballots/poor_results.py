@@ -6,6 +6,8 @@ from evaluation.cycle.plan.kinds import PassMark
 from evaluation.cycle.plan.parameters import Rules
 from voting.count.rules import QuestionCount, bases_of
 
+WITHOUT_POOR_VOTES = ("score", "choose")  # the kinds of ballot that have no votes against
+
 
 def poor_grades(rules: Rules) -> tuple[str, ...]:
     """The grades at the bottom of the scale that count as poor; never the best one."""
@@ -43,7 +45,7 @@ def is_poor(
         return True
     if grade:
         return grade in poor
-    if rules.ballot.kind in ("score", "choose"):
+    if rules.ballot.kind in WITHOUT_POOR_VOTES:
         return False
     counted = QuestionCount(tuple(counts.values()), abstained, invalid)
     against, base = sum(counts.get(name, 0) for name in poor), base_for_poor(rules, counted, due, present)

@@ -1,6 +1,6 @@
 """The problems of a year as its report upward tells them: in the office's words, and all of them counted."""
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 from typing import Any
@@ -11,7 +11,6 @@ from django.utils import timezone
 from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
 from documents.statements.problems import ITEM_UPHELD, problems_without_sign_off
 from evaluation.base.core.free_text.personal_details import without_numbers
-from evaluation.base.core.free_text.similar import ALIKE, likeness
 from evaluation.base.core.texts import bare
 from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.seats.holding import not_ended
@@ -29,7 +28,7 @@ from evaluation.cycle.rectification.states import ItemSource, ItemState
 from evaluation.cycle.rectification.transitions import PLAN, REOPEN
 from evaluation.cycle.result.raised_counts import words_taken_back
 
-MAIN_PROBLEMS = 8  # default: a report names the main problems, not all
+NAMED_MEASURES = 8  # more open measures of earlier years than these are only counted
 _OUTCOMES: dict[str, str] = {
     ItemState.CLOSED: "已办结",
     ItemState.CARRIED_OVER: "转入以后年度",
@@ -45,23 +44,8 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     accounts = [by_subject[about.pk] for about in subjects]
     counts = counts_of(accounts, number_referred(plan.assessments.all()))
     listed = sorted((item for account in accounts for item in account.approved), key=lambda item: item.pk)
-    raised_first = sorted(listed, key=lambda item: item.source == ItemSource.SELF)
     named, name_of = _fit_to_name(listed), _naming(plan, day)
-    worded: Counter[str] = Counter()
-    times: Counter[str] = Counter()  # how often each was raised, about whichever subject
-    turn: dict[str, int] = {}  # its place among the problems of its subject
-    so_far: Counter[int] = Counter()
-    for item in raised_first:
-        if item in named and item.source != ItemSource.LAST_YEAR:
-            wording = " ".join(without_numbers(item.problem).split()).rstrip("。；;.？?！!")
-            worded[wording] += 1
-            times[wording] += by_subject[item.assessment_id].times_raised(item)
-            turn.setdefault(wording, so_far[item.assessment_id] + len(listed) * (item.source == ItemSource.SELF))
-            so_far[item.assessment_id] += 1
-    ranked = sorted(worded, key=lambda wording: (-times[wording], -worded[wording], turn[wording]))
     measured = sum(item.is_measured for account in accounts for item in account.items)
-    # the lines stand for all problems only if every problem is an item, and every wording is named
-    kinds = len(worded) if worded.total() == counts.raised > len(worded) and len(worded) <= MAIN_PROBLEMS else 0
     still_open = tuple(
         _open_row(name_of(about), unresolved)
         for about in subjects
@@ -105,22 +89,9 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
         "carried": counts.carried,
         "ended": counts.ended,
         "has_list": has_step(plan, Stage.RECTIFICATION) and Stage.RECTIFICATION not in plan.on_paper,
-        "kinds": kinds,
-        "main_problems": _main(ranked),
         "still_open": still_open,
         "reasons": reasons_given(accounts),
     }
-
-
-def _main(ranked: Iterable[str]) -> tuple[str, ...]:
-    """The first few. One that looks like an earlier one comes after the others."""
-    distinct: list[str] = []
-    alike: list[str] = []
-    for wording in ranked:
-        (alike if any(likeness(wording, other) >= ALIKE for other in distinct) else distinct).append(wording)
-        if len(distinct) == MAIN_PROBLEMS:
-            break
-    return (*distinct, *alike)[:MAIN_PROBLEMS]
 
 
 def _fit_to_name(items: Sequence[Item]) -> set[Item]:
@@ -182,7 +153,7 @@ def _earlier_measures(plan: Plan, day: date, name_of: Callable[[Assessment], str
         for item in items
     )
     barred = {item.problem for item in {*followed} - _fit_to_name(followed)}  # a carried item keeps its words
-    are_named = len(measures) <= MAIN_PROBLEMS and barred.isdisjoint(item.problem for item in unresolved)
+    are_named = len(measures) <= NAMED_MEASURES and barred.isdisjoint(item.problem for item in unresolved)
     return EarlierMeasures(
         counts=Account(items=latest).counts,
         reopened=_reopened(followed),

@@ -11,7 +11,7 @@ from documents.statements.problems import ProblemCounts, total_of
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.models import Decision, Item
-from evaluation.cycle.rectification.problems.raised import Candidate, keys_of, raised_about, unanswered, with_topic
+from evaluation.cycle.rectification.problems.raised import Candidate, raised_about, unanswered, with_topic
 from evaluation.cycle.rectification.queries import with_disputes
 from evaluation.cycle.rectification.states import DONE, ItemState, Outcome
 
@@ -46,12 +46,6 @@ class Account:
     decisions: list[Decision] = field(default_factory=list)
     unanswered: list[Candidate] = field(default_factory=list)
     raised: list[Candidate] = field(default_factory=list)
-
-    def times_raised(self, item: Item) -> int:
-        """Count the opinions, remarks and comments that the item answers, with those that were made part of it."""
-        parts = [decision for decision in self.decisions if decision.part_of_id == item.pk]
-        keys = keys_of(item).union(*map(keys_of, parts))
-        return sum(candidate.times for candidate in self.raised if candidate.keys & keys)
 
     @property
     def undecided(self) -> list[Candidate]:

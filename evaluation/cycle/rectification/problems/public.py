@@ -3,14 +3,16 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date
+from typing import Any
 
 from django.db.models import Q
 
+from documents.facts.matters import HandedRow
 from documents.statements.problems import ProblemCounts
 from documents.statements.raised import MattersHandled
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.rectification.matters.queries import public_matters
+from evaluation.cycle.rectification.matters.queries import Matter, public_matters
 from evaluation.cycle.result.hooks import UNITS_IN_CHARGE
 from evaluation.cycle.result.raised.gathering import Raised, RaisedState, about_nobody, everything_raised, once_each
 
@@ -38,20 +40,36 @@ def _is_referred(raised: Raised) -> bool:
     return raised.state == RaisedState.REFERRED
 
 
-def matters_handled(plan: Plan, entries: Iterable[Raised], day: date | None) -> MattersHandled:
-    """Return what became of a plan's public entries by `day`, or by now. `entries` is all that was raised in it."""
+def matters_of_year(plan: Plan, entries: Iterable[Raised], day: date | None) -> dict[str, Any]:
+    """Return the fields of the report upward on what became of a plan's public entries by `day`, or by now.
+
+    `entries` is all that was raised in the plan.
+    """
     public, until = public_matters([plan.pk], entries), day or date.max
-    handed = [matter.row for matter in public.matters if matter.is_handed_over]
-    handed = [row for row in handed if (row.handed_on or date.min) <= until]
-    days = {row.handed_on for row in handed}
-    return MattersHandled(
+    handed = [each for each in public.matters if each.is_handed_over and (each.row.handed_on or date.min) <= until]
+    rows = [matter.row for matter in handed]
+    days = {row.handed_on for row in rows}
+    handled = MattersHandled(
         matters=len(public.matters),
         loose=len(public.loose),
-        units=tuple(Counter(row.unit for row in handed).most_common()),
+        units=tuple(Counter(row.unit for row in rows).most_common()),
         handed_on=days.pop() if len(days) == 1 else None,
-        answered=sum(bool(row.replied_on and row.replied_on <= until) for row in handed),
-        done=sum(bool(row.done_on and row.done_on <= until) for row in handed),
+        answered=sum(_was_by(row.replied_on, until) for row in rows),
+        done=sum(_was_by(row.done_on, until) for row in rows),
     )
+    return {"matters": handled, "matter_rows": tuple(_handed_row(matter, until) for matter in handed)}
+
+
+def _was_by(day: date | None, until: date) -> bool:
+    return day is not None and day <= until
+
+
+def _handed_row(matter: Matter, until: date) -> HandedRow:
+    """A matter that the office has not worded speaks in a voter's sentence, so the report gives its topic alone."""
+    row = matter.row
+    outcome = "已办结" if _was_by(row.done_on, until) else "已答复" if _was_by(row.replied_on, until) else "办理中"
+    wording = matter.wording if row.own_wording and not matter.has_lost_entry else f"{matter.count}条意见所反映的事项"
+    return HandedRow(topic=row.topic, wording=wording, unit=row.unit, due_on=row.due_on, outcome=outcome)
 
 
 @UNITS_IN_CHARGE.register

@@ -5,7 +5,13 @@ from collections.abc import Iterable
 from django.db.models import Q, prefetch_related_objects
 from django.utils.translation import gettext as _
 
-from evaluation.cycle.plan.ballots.poor_results import base_for_poor, good_grades, is_poor, poor_grades
+from evaluation.cycle.plan.ballots.poor_results import (
+    WITHOUT_POOR_VOTES,
+    base_for_poor,
+    good_grades,
+    is_poor,
+    poor_grades,
+)
 from evaluation.cycle.plan.ballots.words import threshold_words
 from evaluation.cycle.plan.kinds import PassMark
 from evaluation.cycle.plan.models import Assessment, Plan
@@ -30,6 +36,11 @@ def is_poor_result(result: Result, rules: Rules) -> bool:
         present=result.present,
         last=result.is_last,
     )
+
+
+def is_judged_by_votes(result: Result, rules: Rules) -> bool:
+    """Return whether the result has no grade, so that its votes say whether it is poor."""
+    return not result.grade and rules.ballot.kind not in WITHOUT_POOR_VOTES
 
 
 def missed_pass_mark(result: Result, rules: Rules) -> str:

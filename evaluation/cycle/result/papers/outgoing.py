@@ -8,10 +8,12 @@ from typing import Any
 from documents.facts import CoverLetter, DecisionNotice, NewsBrief
 from documents.statements.feedback import has_opinions
 from documents.vocabulary import PEOPLE
+from evaluation.base.roster.states import Level
 from evaluation.cycle.meeting.count.corrections import with_aftermath
 from evaluation.cycle.meeting.count.standing_words import by_rank
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.papers.minutes import meeting_summary
+from evaluation.cycle.meeting.proceedings.course import leaders_words_at
 from evaluation.cycle.meeting.proceedings.paper_facts import invited_who_came, where
 from evaluation.cycle.meeting.queries import agenda_of, rules_of
 from evaluation.cycle.meeting.states import MeetingState
@@ -60,7 +62,6 @@ def news_brief(meeting: Meeting) -> NewsBrief:
     summary, rules, results = meeting_summary(meeting), rules_of(meeting), list(results_of(meeting))
     private, poor = _private(results), [result for result in results if is_poor_result(result, rules)]
     grades = tuple(dict.fromkeys(band.grade for band in rules.ballot.bands)) or rules.scale
-    given = Counter(result.grade for result in results if not (private or poor))
     named = [] if meeting.plan.subjects in PEOPLE or summary.round.decides else results
     shared: dict[str, Any] = where(meeting)
     spoke = {row.name for row in summary.reporting} | {row.name for row in summary.written}
@@ -71,13 +72,13 @@ def news_brief(meeting: Meeting) -> NewsBrief:
         **shared,
         **_raised([meeting]),
         levels=tuple(levels.items()),
+        has_indirect_seats=any(each.subject.level in (Level.CITY, Level.PROVINCE) for each in heard),
         host=summary.host,
         present=0 if rules.voter_groups else summary.present_count,  # it would be that of one hall
         heard=len(summary.reporting),
         written=len(summary.written),
         rated=len(results),
         answered=any(row.question and row.answer for row in summary.spoken),
-        grades=tuple((grade, given[grade]) for grade in grades if given[grade]),
         chosen=chosen_projects(meeting) if summary.round.decides else (),
         units=tuple((each.assessment.subject.plain_name, "" if each in private else each.grade) for each in named),
         speeches=summary.speeches,
@@ -121,16 +122,17 @@ def joint_brief(meetings: Sequence[Meeting]) -> NewsBrief:
     sums: dict[str, Any] = {
         name: sum(getattr(brief, name) for brief in briefs) for name in ("present", "heard", "written", "rated")
     }
-    for name in ("speeches", "names", "poor", "private"):
+    for name in ("names", "poor", "private"):
         sums[name] = tuple(row for brief in briefs for row in getattr(brief, name))
-    for name in ("levels", "grades"):  # of all meetings or of none: a part would point at the rest
-        parts = [Counter(dict(getattr(brief, name))) for brief in briefs]
-        sums[name] = tuple(sum(parts, Counter[str]()).items()) if all(parts) else ()
+    levels = [Counter(dict(brief.levels)) for brief in briefs]
     return replace(
         briefs[-1],
         **sums,
         **_raised(meetings),
         round=shared,
+        levels=tuple(sum(levels, Counter[str]()).items()) if all(levels) else (),
+        has_indirect_seats=any(brief.has_indirect_seats for brief in briefs),
+        speeches=leaders_words_at(meetings),
         title=shared.meeting_name,
         place="",
         host="",

@@ -83,7 +83,8 @@ def votes_sentence(results: list[Result]) -> str:
 def base_of_rate(results: list[Result]) -> tuple[int, str]:
     """Return what a rate over a plan's results is a share of, on pages and in papers: the base of its rule, by name.
 
-    Without one such base it is the valid votes with abstentions. A base that equals them needs no name.
+    A plan without a rule has the ballots returned, as each of its results does. Where plans differ, it is the valid
+    votes with abstentions. A base that equals them needs no name.
     """
     valid = sum(result.abstained + sum(count.count for count in result.grades.all()) for result in results)
     of = sum(result.base for result in results)
@@ -91,8 +92,8 @@ def base_of_rate(results: list[Result]) -> tuple[int, str]:
         return valid, ""
     one_of_each_plan = {result.assessment.plan_id: result.assessment for result in results}.values()
     gradings = (Rules.of(about.plan.parameters).grading for about in one_of_each_plan)
-    base, *others = {grading.base if grading else None for grading in gradings}
-    return (of, base_words(base)) if base and not others else (valid, "")
+    base, *others = {grading.base if grading else "returned" for grading in gradings}
+    return (of, base_words(base)) if not others else (valid, "")
 
 
 def chart_of(results: list[Result]) -> dict[str, Any] | None:

@@ -57,7 +57,7 @@ def test_a_carried_item_is_not_told_as_the_new_years_own(item: Item, people: Peo
     carry_over_items(assessments=[following], by=people.insider)
     assert "对往年遗留的1项整改事项" in text_of(rectify_plan(following))
     upward = presidium_report(following.plan)
-    assert (upward.planned, upward.main_problems, upward.brought) == (0, (), 1)
+    assert (upward.planned, upward.brought) == (0, 1)
     title = chart_of(by_year(people.insider), "")["title"]
     assert ("提出问题1项" in title, "转入的1项" in title) == (True, True)
     add_item(assessment=following, problem="路灯不亮", by=people.insider)

@@ -103,7 +103,7 @@ def test_nothing_is_printed_until_it_is_ticked_and_then_everywhere(county):
     headings = [line for line in report.splitlines() if line[1:2] == "、"]
     assert headings == ["一、基本情况", "二、代表履职情况", "三、评议和测评情况", "四、结果运用"]
     assert "其中公务员2名、企业负责人4名、事业单位负责人2名、农民1名、专业技术人员3名。" in report
-    assert "5名代表获全票满意，1名代表的满意票未过半数。" in report
+    assert "5名代表获全票满意。" in report
     assert "测评结果作为年度考核和评选优秀代表的重要依据。" in report
 
 

@@ -141,8 +141,9 @@ def test_page_and_report_give_one_rate_on_the_base_of_the_rule(clerk, people, ba
     add_step(plan=plan, name="report_upward", by=people.insider)
     assert rate in votes_sentence(list(Result.objects.all()))
     report = words_in(clerk.get(reverse("paper", args=[plan.code, "upward"])))
-    assert rate in report
-    assert ("（各人基数合计" in report) == (base != "valid")
+    words, _of, share = rate.rpartition("的")
+    assert (f"按{words}计，共" if words else "总计") in report
+    assert f"占{share.removeprefix('占')}" in report
 
 
 @pytest.mark.parametrize(("best", "poor"), [(20, 0), (2, 2)])

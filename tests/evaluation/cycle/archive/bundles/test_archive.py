@@ -129,7 +129,6 @@ def test_open_rectification_is_named_as_going_on_and_holds_up_nothing(
     assert left.running == []
     page = signed_in(people.insider).get(reverse("seal_bundle", args=[finished.plan.code])).content.decode()
     assert page.index("封存后继续办理的事项") < page.index("仍可对结果提出异议") < page.index("未办结的整改事项1项")
-    assert "路灯何时能修好" in presidium_report(finished.plan).main_problems, "the paper puts a semicolon behind it"
     assert seal_bundle(plan=finished.plan, by=people.insider, cut_off=True)
 
 

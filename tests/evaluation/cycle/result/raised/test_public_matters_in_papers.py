@@ -136,7 +136,7 @@ def test_the_report_upward_gives_both_kinds_by_topic_and_follows_the_matters(tow
     report, day = text_of(facts), day_words(days_ago(4)).removeprefix(f"{town.plan.year}年")
     public = (
         "反映公共事项的意见4条，主要涉及饮水（2条）、野猪损毁庄稼（1条）、道路和照明（1条）。"
-        f"已归纳为2件，于{day}交镇人民政府办理，已答复1件，已办结1件。另有1条意见尚待交办。"
+        f"已归纳为2件，于{day}交镇人民政府办理，已答复1件，已办结1件（见附件3）。另有1条意见尚待交办。"
     )
     assert (
         "、选民意见和办理情况\n共收到选民意见7条，其中肯定性意见1条。\n"
@@ -155,7 +155,7 @@ def test_the_report_names_each_unit_and_stays_valid_when_a_matter_moves_on(town)
     waiting = matter(town, said(town, "野猪拱地", "public"), unit="")
     before = presidium_report(town.meets().plan)
     assert "已归纳为3件，其中2件于" in before.public_account
-    assert "交县水利局（1件）、镇人民政府（1件）办理。" in before.public_account
+    assert "交县水利局（1件）、镇人民政府（1件）办理（见附件2）。" in before.public_account
     assert not before.none_raised
     waiting.state, waiting.unit, waiting.handed_on = "handed_over", "县林业局", days_ago(1)
     waiting.save()

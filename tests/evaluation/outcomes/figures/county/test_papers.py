@@ -110,7 +110,7 @@ def test_the_sum_divides_by_those_present_as_the_towns_report_does_or_names_its_
     GradeCount.objects.filter(grade="优秀").update(grade="满意")
     GradeCount.objects.filter(grade="称职").update(grade="基本满意")
     Result.objects.update(due=35, present=35, base=35)
-    assert "的60%（各人基数合计105）" in report_of(sign_in(people.insider), plan)
+    assert "按实到人数计，共105票次：满意63票次，占60%；" in report_of(sign_in(people.insider), plan)
     contents, county = account_of(people.town, year).own.in_full, sign_in(people.superior)
     store_return(sender=people.town, contents=contents, by=people.superior)
     assert "满意63票次，占参评人数的60%" in words_in(county.get(reverse("county_report")))

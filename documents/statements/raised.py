@@ -93,9 +93,9 @@ def _in_all(report: PresidiumReport) -> str:
 
 def _conduct(report: PresidiumReport) -> str:
     words, conduct = report.round.words, report.kinds_raised.conduct
-    if conduct.referred <= report.referred_problems and not report.stated.problems:  # the account tells of them
-        conduct = replace(conduct, referred=0)
-    return _counted(f"对{words.noun}{words.duty}的意见", conduct, "是") if conduct.count else ""
+    is_in_account = conduct.referred <= report.referred_problems and not report.stated.problems
+    ends = referred_among(0 if is_in_account else conduct.referred, conduct.set_aside)
+    return f"对{words.noun}{words.duty}的意见{conduct.count}条{ends}{_mainly(conduct, '是')}。" if conduct.count else ""
 
 
 def public_opinions(report: PresidiumReport) -> str:
@@ -104,17 +104,20 @@ def public_opinions(report: PresidiumReport) -> str:
     if not public.count:
         return ""
     handled = _handled(report.matters, report.round.year, report.matters_annex)
-    return _counted("反映公共事项的意见", public, "涉及") + handled
+    ends = referred_among(public.referred, public.set_aside)
+    return f"反映公共事项的意见{public.count}条{ends}{_mainly(public, '涉及')}。{handled}"
 
 
 def named_topics(kind: OfKind) -> tuple[str, ...]:
-    """Return the commonest topics, each with its count."""
-    return tuple(f"{topic}（{count}条）" for topic, count in kind.topics[:NAMED_TOPICS])
+    """Return the commonest topics with their counts. One that was raised once is a main one only if all are named."""
+    commonest = kind.topics[:NAMED_TOPICS]
+    are_all = sum(count for _topic, count in commonest) == kind.count - kind.referred - kind.set_aside
+    return tuple(f"{topic}（{count}条）" for topic, count in commonest if count > 1 or are_all)
 
 
-def _counted(name: str, kind: OfKind, verb: str) -> str:
+def _mainly(kind: OfKind, verb: str) -> str:
     topics = "、".join(named_topics(kind))
-    return f"{name}{kind.count}条{referred_among(kind.referred, kind.set_aside)}{topics and f'，主要{verb}'}{topics}。"
+    return topics and f"，主要{verb}{topics}"
 
 
 def _handled(handled: MattersHandled, year: int, annex: str) -> str:

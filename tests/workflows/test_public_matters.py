@@ -15,6 +15,7 @@ from evaluation.base.core.models import Todo
 from evaluation.base.core.todos import late
 from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.catalogue import of_plan
+from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.archive.readers import may_read
 from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.opinion.actions.settling import refer_opinion
@@ -255,3 +256,22 @@ def test_a_clerk_who_reports_reads_no_village_beside_what_was_raised_with_her(of
     assert not may_read(clerk, office.plan, office.letters()[0])
     page = sign_in(clerk).get(office.address)
     assert (page.status_code, "东岭村" in page.text) == (200, False)
+
+
+def test_the_ranking_and_the_report_follow_the_offices_matters(office):
+    office.save(YELLOW, label="供水")
+    office.save(LAMPS, move="并入：供水")
+    ranking = office.client.get(reverse("ranked_topics", args=[office.plan.code])).text
+    assert ("供水" in ranking, "饮水" in ranking, "路灯" in ranking) == (True, False, False)
+    assert presidium_report(office.plan).kinds_raised.public.topics == (("供水", 3),)
+
+
+def test_an_opinion_that_is_joined_later_stays_out_of_the_letter_that_the_unit_has(office):
+    office.save(YELLOW, unit="水利站", due_on=day(30))
+    office.save(YELLOW, handed_on=day(-2))
+    given = text_of(office.letters()[0].facts())
+    office.save(LAMPS, move="并入：饮水")
+    assert (office.matters("count"), text_of(office.letters()[0].facts())) == ([(3,)], given)
+    assert "同一事项此前已有人反映" in office.looked_up()
+    office.save(YELLOW, unit="镇人民政府")
+    assert LAMPS in text_of(office.letters()[0].facts())

@@ -324,6 +324,8 @@ class MatterEntry(models.Model):
     opinion = models.OneToOneField(Opinion, models.CASCADE, null=True, blank=True, related_name="matter_link")
     remark = models.OneToOneField(Remark, models.CASCADE, null=True, blank=True, related_name="matter_link")
     written = models.OneToOneField(VoterRemark, models.CASCADE, null=True, blank=True, related_name="matter_link")
+    # It was joined to the matter when its unit had it already, so that unit's letter does not have its words.
+    came_later = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         ordering = ["pk"]

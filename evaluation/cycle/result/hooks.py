@@ -25,6 +25,9 @@ FACTS_TO_KEEP: Registry[Callable[[Result, int], dict[str, Any]]] = Registry()
 # The office's wording of what was raised about a subject, by the words that were raised.
 OFFICE_WORDINGS: Registry[Callable[[Assessment], Mapping[str, str]]] = Registry()
 
+# The topic of the matter that holds each of these public entries of a plan, by the entry's key.
+TOPICS_OF_MATTERS: Registry[Callable[[int, Sequence[Raised]], Mapping[str, str]]] = Registry()
+
 # The unit to which each of these public entries about a subject was handed over, by the entry's key.
 UNITS_IN_CHARGE: Registry[Callable[[Assessment, Sequence[Raised]], Mapping[str, str]]] = Registry()
 

@@ -65,6 +65,7 @@ from evaluation.cycle.result.papers.outgoing import chosen_projects
 from evaluation.cycle.result.papers.raised import RaisedCounts, count_raised
 from evaluation.cycle.result.queries import awaits_first_letter, meeting_of, public_results, results_of
 from evaluation.cycle.result.raised.gathering import NO_SUBJECT, RaisedState
+from evaluation.cycle.result.raised.ranking import with_topics_of_matters
 
 QUOTED = 120  # the longest answer to an objection that the report quotes, in characters
 RAISING = (Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)  # the stages in which problems are written down
@@ -139,6 +140,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     handed_in = Counter(taking_part(plan).values_list("report__state", flat=True))
     told = [day_of(moment) for moment in results.exclude(notified_at=None).values_list("notified_at", flat=True)]
     raised = count_raised(plan.assessments.all(), [plan.pk])
+    raised = replace(raised, entries=with_topics_of_matters(plan.pk, raised.entries))
     report = PresidiumReport(
         **year,
         **who_reported(plan, year["last_on"], {row.name for row in year["silent"]}, sent.reported_on if sent else None),

@@ -41,11 +41,19 @@ class Matter:
     row             has the plan, the topic, the unit, the days, the reply and the state
     entries         those that count in it, with one for each subject: `count` takes each opinion once
     has_lost_entry  an entry was set aside, referred or given another kind since the office last worded it
+    later           the statements that were joined to it after its unit was given it
     """
 
     row: PublicMatter
     entries: tuple[Raised, ...]
     has_lost_entry: bool = False
+    later: frozenset[str] = frozenset()
+
+    @property
+    def speaking(self) -> tuple[Raised, ...]:
+        """Return the entries whose words and villages are the matter's. What a unit was given stays as it was."""
+        given = tuple(raised for raised in self.entries if raised.statement not in self.later)
+        return given if given and self.is_handed_over else self.entries
 
     @property
     def count(self) -> int:
@@ -55,13 +63,13 @@ class Matter:
     def wording(self) -> str:
         """Return the office's words. Those may repeat an entry that was lost, so then the other entries speak."""
         own = "" if self.has_lost_entry else self.row.own_wording
-        return without_numbers(own or wording_of(self.entries))
+        return without_numbers(own or wording_of(self.speaking))
 
     @property
     def villages(self) -> str:
         """Return the villages, for the office and the unit. No deputy may read them."""
         own = None if self.has_lost_entry else self.row.own_villages
-        return without_numbers(villages_of(self.entries) if own is None else own)
+        return without_numbers(villages_of(self.speaking) if own is None else own)
 
     @property
     def is_handed_over(self) -> bool:
@@ -128,17 +136,20 @@ def public_matters(plans: Plans, raised: Iterable[Raised] | None = None) -> Publ
     counting = set(statements.values())
     placed: dict[str, int] = {}
     losing: set[int] = set()
+    later: dict[int, set[str]] = defaultdict(set)
     for link in links if rows else ():
         field = "opinion" if link.opinion_id else "remark" if link.remark_id else "written"
         statement = link.joint_code or statements.get((field, getattr(link, f"{field}_id")))
         if statement in counting:
             placed.setdefault(statement, link.matter_id)
+            if link.came_later:
+                later[link.matter_id].add(statement)
         else:
             losing.add(link.matter_id)
     held: dict[int | None, list[Raised]] = defaultdict(list)
     for entry in entries:
         held[placed.get(entry.statement)].append(entry)
-    read = {row.pk: Matter(row, tuple(held[row.pk]), row.pk in losing) for row in rows}
+    read = {row.pk: Matter(row, tuple(held[row.pk]), row.pk in losing, frozenset(later[row.pk])) for row in rows}
     return PublicMatters(
         matters=[matter for matter in read.values() if matter.entries],
         lapsed=[matter for matter in read.values() if not matter.entries],
@@ -151,9 +162,16 @@ def matter_rows() -> QuerySet[PublicMatter]:
     return PublicMatter.objects.select_related("plan")
 
 
+def matter_now(row: PublicMatter) -> Matter:
+    """Return this matter as it stands now. It has no entries if it has lapsed."""
+    return next(
+        (matter for matter in public_matters([row.plan_id]).matters if matter.row.pk == row.pk), Matter(row, ())
+    )
+
+
 def entries_in(row: PublicMatter) -> tuple[Raised, ...]:
     """Return the entries that count in this matter now."""
-    return next((matter.entries for matter in public_matters([row.plan_id]).matters if matter.row.pk == row.pk), ())
+    return matter_now(row).entries
 
 
 def matter_holding(opinion: Opinion) -> Matter | None:

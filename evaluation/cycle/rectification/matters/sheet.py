@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from collections.abc import Set as AbstractSet
 from datetime import date
 from functools import cached_property
 from typing import Any
@@ -70,6 +71,7 @@ class _Ticks(forms.CheckboxSelectMultiple):
 class _Row(SheetRow):
     item: Matter
     sheet: MattersSheet
+    changed: AbstractSet[str] = frozenset()
     label = OpenChoiceCell(label=pgettext_lazy("public matter", "Topic"), required=False)
     wording = TextCell(label=pgettext_lazy("public matter", "Matter"), longest=handing.LONGEST_TEXT, required=False)
     voices = KnownCell(label=pgettext_lazy("public matter", "Raised"))
@@ -212,7 +214,8 @@ class _Row(SheetRow):
             target = self.sheet.row_of(move)
             if target is self:
                 raise forms.ValidationError(gettext("Choose another matter than this one."))
-            entries.join_matter(matter=target.matter(by), other=matter, by=by)
+            is_given = target.item.is_handed_over and "unit" not in target.changed
+            entries.join_matter(matter=target.matter(by), other=matter, came_later=is_given, by=by)
 
 
 class MattersSheet(Sheet):

@@ -13,7 +13,7 @@ from documents.statements.raised import MattersHandled
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.rectification.matters.queries import Matter, public_matters
-from evaluation.cycle.result.hooks import UNITS_IN_CHARGE
+from evaluation.cycle.result.hooks import TOPICS_OF_MATTERS, UNITS_IN_CHARGE
 from evaluation.cycle.result.raised.gathering import Raised, RaisedState, about_nobody, everything_raised, once_each
 
 
@@ -77,3 +77,9 @@ def _units_in_charge(assessment: Assessment, entries: Sequence[Raised]) -> dict[
     public = public_matters([assessment.plan_id], entries)
     matters = ((raised.key, public.matter_of(raised)) for raised in entries)
     return {key: matter.row.unit for key, matter in matters if matter and matter.is_handed_over}
+
+
+@TOPICS_OF_MATTERS.register
+def _topics_of_matters(plan_id: int, entries: Sequence[Raised]) -> dict[str, str]:
+    matters = public_matters([plan_id], entries).matters
+    return {raised.key: matter.row.topic for matter in matters for raised in matter.entries}

@@ -61,6 +61,7 @@ class Raised:
     wording: str
     title: str = ""
     reason: str = ""
+    matters_topic: str = ""  # set only by `ranking.with_topics_of_matters`
 
     @property
     def statement(self) -> str:
@@ -70,7 +71,7 @@ class Raised:
     @property
     def topic(self) -> str:
         """Return its topic across the plan, which is only a label. `title` is that of its group."""
-        return self.origin.label
+        return self.matters_topic or self.origin.label
 
     @property
     def is_passed_on(self) -> bool:

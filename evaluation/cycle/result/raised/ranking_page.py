@@ -28,7 +28,7 @@ from evaluation.cycle.result.raised.gathering import (
     everything_raised,
     once_each,
 )
-from evaluation.cycle.result.raised.ranking import RankedTopic, rank_topics
+from evaluation.cycle.result.raised.ranking import RankedTopic, rank_topics, with_topics_of_matters
 
 _NO_TOPIC = _("No topic yet")
 
@@ -63,7 +63,8 @@ def ranked_topics(request: MemberRequest, code: str) -> HttpResponse:
     names = dict(read_by(request.membership).filter(plan=plan).values_list("pk", subject_name()))
     entries = list(chain.from_iterable(everything_raised(list(names), nobody_in=[plan.pk]).values()))
     names[NO_SUBJECT] = str(NOBODY_IN_PARTICULAR)
-    topics, asked = rank_topics(entries), (request.GET.get("topic"), request.GET.get("kind"))
+    topics = rank_topics(with_topics_of_matters(plan.pk, entries))
+    asked = request.GET.get("topic"), request.GET.get("kind")
     chosen = next((ranked for ranked in topics if (ranked.topic, ranked.nature) == asked), None)
     if chosen:
         table: Table = OpinionsOfTopicTable(list(_opinion_rows(chosen.entries, names)))
@@ -74,6 +75,7 @@ def ranked_topics(request: MemberRequest, code: str) -> HttpResponse:
     facts = {
         "plan": plan,
         "chosen": chosen,
+        "is_of_matters": chosen is not None and any(raised.matters_topic for raised in chosen.entries),
         "waiting": states[RaisedState.WAITING],
         "states": [(state.label, states[state]) for state in RaisedState if states[state]],
         "lacks_topics": any(not ranked.topic for ranked in topics),

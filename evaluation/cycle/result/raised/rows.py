@@ -10,6 +10,7 @@ from uuid import uuid4
 from django import forms
 from django.template.loader import render_to_string
 from django.utils import timezone
+from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
@@ -29,7 +30,7 @@ from evaluation.cycle.opinion.actions.collecting import Heard
 from evaluation.cycle.opinion.actions.correcting import change_subjects, correct_opinion
 from evaluation.cycle.opinion.actions.settling import put_back_opinion, restore_opinion
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.rules import LONGEST_CELL, NO_OPINION, says_nothing
+from evaluation.cycle.opinion.rules import LONGEST_CELL, NO_OPINION, doubts_about, says_nothing
 from evaluation.cycle.opinion.sheets.columns import CHANNELS, NATURE, OPINIONS
 from evaluation.cycle.opinion.states import ANY_PROBLEM, DECIDED, NATURE_WORDS, Channel, Nature
 from evaluation.cycle.plan.models import Assessment
@@ -158,6 +159,7 @@ class OpinionSheetRow(SheetRow):
         if self.item and self.item.state == WAITING and (marking := self.sheet.marker_of(about)(text)):
             facts |= {"words": highlighted(text, marking.marks), "reasons": marking.reasons, "prefix": self.prefix}
             self.fields["passes"].widget.attrs["aria-describedby"] = f"{self.prefix}-words"
+            self.is_unfolded = self.is_unfolded or "accusation" in marking.doubts  # which shows the way to refer it
         if (single := about.single) and single.subject.name != single.subject.plain_name:
             facts["namesake"] = single.subject.name  # the cell cuts off what tells namesakes apart
         if any(facts.values()):
@@ -209,6 +211,8 @@ class OpinionSheetRow(SheetRow):
             typed["topic"] = self.sheet.proposer.topic_of(self.initial["text"], Nature(typed["nature"]))
         if not self.errors:
             self._check_decision(typed)
+        if not self.errors and self._passes_accusation(text):
+            self._ask_about_accusation(text)
         if not self.item and self.sheet.is_known(about, typed.get("channel"), typed.get("day"), text):
             self._ask_if_said_twice(about, text)
         return typed
@@ -228,6 +232,19 @@ class OpinionSheetRow(SheetRow):
         self.below = render_to_string("result/raised_note.html", {"prefix": self.prefix, "said_twice": proof})
         if self.data.get(self.add_prefix("twice")) != proof:
             self.add_error(None, _("Check this opinion, then save again."))
+
+    def _passes_accusation(self, text: str) -> bool:
+        """Return whether a waiting row would now be passed on in words that read like an accusation."""
+        is_ticked = self.item and self.item.state == WAITING and self.cleaned_data.get("passes") and not self._outcome
+        return bool(is_ticked) and "accusation" in doubts_about(text)
+
+    def _ask_about_accusation(self, text: str) -> None:
+        """Send the row back once, since whoever is accused would read it, and that cannot be taken back."""
+        proof = tick_for(text)
+        asked = render_to_string("result/raised_note.html", {"prefix": self.prefix, "accusation": proof})
+        self.below = format_html("{}{}", self.below, asked)
+        if self.data.get(self.add_prefix("accusation")) != proof:
+            self.add_error("outcome", _("This may be an accusation. Choose “Refer”, or save again to pass it on."))
 
     def _may_be_public(self, about: Subjects, text: str) -> bool:
         """Return whether the row only says 问题 of what reads like a public matter. It then comes back to be sorted."""

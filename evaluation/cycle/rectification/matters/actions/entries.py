@@ -49,16 +49,18 @@ def split_matter(*, matter: PublicMatter, statements: Collection[str], by: Membe
 
 
 @action(JOIN)
-def join_matter(*, matter: PublicMatter, other: PublicMatter, by: Membership) -> Logged[PublicMatter]:
+def join_matter(
+    *, matter: PublicMatter, other: PublicMatter, by: Membership, came_later: bool = False
+) -> Logged[PublicMatter]:
     """Take the entries of `other` into this matter, which keeps its unit and days. `other` is dissolved.
 
-    Raises EntriesChanged, MatterNotNow.
+    `came_later`: its unit has had its letter already. Raises EntriesChanged, MatterNotNow.
     """
     entries = entries_in(other)
     if not entries or other.pk == matter.pk or other.plan_id != matter.plan_id:
         raise EntriesChanged
     dissolve_matter(matter=other, by=by)
-    _link(entries, matter)
+    _link(entries, matter, came_later=came_later)
     return Logged(matter)
 
 
@@ -128,7 +130,10 @@ def _chosen(entries: Iterable[Raised], statements: Collection[str]) -> list[Rais
     return chosen
 
 
-def _link(entries: Sequence[Raised], matter: PublicMatter) -> None:
+def _link(entries: Sequence[Raised], matter: PublicMatter, *, came_later: bool = False) -> None:
     links_to(entries).delete()
-    links = (MatterEntry(matter=matter, **{link_field(raised.origin): raised.origin}) for raised in entries)
+    links = (
+        MatterEntry(matter=matter, came_later=came_later, **{link_field(raised.origin): raised.origin})
+        for raised in entries
+    )
     MatterEntry.objects.bulk_create(links)

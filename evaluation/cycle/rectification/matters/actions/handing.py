@@ -16,7 +16,7 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.rectification.errors import WordsNeeded
 from evaluation.cycle.rectification.matters.errors import BeforeHandingOver, EntriesChanged
-from evaluation.cycle.rectification.matters.queries import entries_in, links_to, villages_of, wording_of
+from evaluation.cycle.rectification.matters.queries import entries_in, links_to, matter_now, villages_of, wording_of
 from evaluation.cycle.rectification.matters.transitions import HAND_OVER, REPLY, WITHDRAW, WORD
 from evaluation.cycle.rectification.models import PublicMatter
 from evaluation.cycle.rectification.states import MatterState
@@ -42,14 +42,15 @@ def word_matter(
 
     Entries that no longer count leave the matter for good. Raises EntriesChanged, TextTooLong.
     """
-    if not (entries := entries_in(matter)):
+    now = matter_now(matter)
+    if not now.entries:
         raise EntriesChanged
-    matter.links.exclude(pk__in=links_to(entries).values("pk")).delete()
+    matter.links.exclude(pk__in=links_to(now.entries).values("pk")).delete()
     matter.topic = as_printed(topic, LONGEST_LINE)
     matter.title = title_for(matter.topic)
-    follows = wording is None or wording == wording_of(entries)
+    follows = wording is None or wording == wording_of(now.speaking)
     matter.own_wording = "" if follows else as_printed(wording or "", LONGEST_TEXT)
-    follows = villages is None or villages == villages_of(entries)
+    follows = villages is None or villages == villages_of(now.speaking)
     matter.own_villages = None if follows else as_printed(villages or "", LONGEST_LINE)
     matter.save()
     return Logged(matter)
@@ -70,6 +71,7 @@ def hand_over_matter(
     check_event_day(day)
     if unit != matter.unit:
         matter.reply, matter.replied_on = "", None
+        matter.links.update(came_later=False)
     _check_order(day, due_on, matter.replied_on)
     matter.unit, matter.handed_on, matter.due_on, matter.state = unit, day, due_on, MatterState.HANDED_OVER
     matter.save()

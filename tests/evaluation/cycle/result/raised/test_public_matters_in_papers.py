@@ -162,3 +162,9 @@ def test_the_report_names_each_unit_and_stays_valid_when_a_matter_moves_on(town)
     after = presidium_report(town.plan)
     assert "已归纳为3件，交县水利局（1件）" in after.public_account
     assert text_of(after.without_progress()) == text_of(before.without_progress())
+
+
+def test_a_topic_that_was_raised_once_is_not_called_a_main_one_beside_others(town):
+    for text, topic in (("水发黄", "饮水"), ("水压低", "饮水"), ("太吵", "噪声"), ("没人管", "")):
+        said(town, text, "public", label=topic)
+    assert "4条，主要涉及饮水（2条）。" in presidium_report(town.meets().plan).public_account

@@ -6,7 +6,7 @@ from typing import Annotated
 from documents.facts.meeting import OfMeeting
 from documents.placeholder import P
 from documents.statements.parts import enumerated
-from documents.statements.proceedings import hearing_of
+from documents.statements.proceedings import hearing_of, in_writing
 from documents.statements.substance import NO_DUTY, Cited, DutyTotals, duty_done
 
 RULED_LINES = ("＿" * 25,) * 3  # for the leader's pen
@@ -37,14 +37,20 @@ class CommentOutline(OfMeeting):
     """点评提纲. What is not known yet leaves room for notes."""
 
     speakers: tuple[Speaker, ...]
+    written: int = 0  # how many of them report in writing
+    silent: int = 0  # how many did not report at all
     duty: DutyTotals = NO_DUTY
     demands: tuple[str, ...] = ()  # by paragraph
     tells_substance = True
 
     @property
     def overview(self) -> Annotated[str, P("总体情况", "who reports, and the totals of their duty records")]:
-        count = len(self.speakers)
-        return f"今天，会议{hearing_of(self.round, count)}。{duty_done('他们' if count > 1 else '该代表', self.duty)}"
+        count, words = len(self.speakers), self.round.words
+        heard = count - self.written - self.silent
+        clauses = [f"会议{hearing_of(self.round, heard)}"] * bool(heard)
+        clauses += [in_writing(self.round, f"{self.written}{words.measure}{words.noun}")] * bool(self.written)
+        today = f"今天，{'，'.join(clauses)}。" if clauses else ""
+        return today + duty_done("他们" if count > 1 else "该代表", self.duty)
 
     @property
     def count_columns(self) -> Annotated[tuple[str, ...], P("履职栏", "headings of the duty records' columns, if any")]:

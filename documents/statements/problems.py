@@ -149,8 +149,11 @@ def _open_with(rows: Sequence[OpenRow]) -> str:
     if len(rows) > 1 and len(days) == 1 and (day := days.pop()):
         are = "最迟为" if any(row.has_earlier for row in rows) else "均为"
         return f"{'、'.join(named)}，完成时限{are}{day_words(day)}"
-    deadlines = (row.due_on and f"（完成时限{'最迟为' * row.has_earlier}{day_words(row.due_on)}）" for row in rows)
-    return "、".join(name + (deadline or "") for name, deadline in zip(named, deadlines, strict=True))
+    return "、".join(name + _last_deadline(row) for name, row in zip(named, rows, strict=True))
+
+
+def _last_deadline(row: OpenRow) -> str:
+    return f"（完成时限{'最迟为' * row.has_earlier}{day_words(row.due_on)}）" if row.due_on else ""
 
 
 def problems_not_taken_up(reasons: Iterable[tuple[str, str]], *, is_partial: bool = False) -> str:

@@ -10,6 +10,7 @@ import pytest
 import time_machine
 
 from documents.papers import render
+from evaluation.cycle.archive.papers.comment_outline import comment_outline
 from evaluation.cycle.archive.papers.year import presidium_report, result_bulletin
 from evaluation.cycle.result.models import GradeCount, Result
 from evaluation.cycle.result.papers.outgoing import joint_brief
@@ -87,3 +88,13 @@ def test_a_later_report_does_not_tell_whether_one_more_deputy_passed(people):
     grades_leaving(halls.plan, public_results()).note_sent()
     halls.meets("东河片区", only="甲五")
     assert presidium_report(halls.plan).poor_results == "列入统计的4名代表测评均获通过。"
+
+
+def test_the_leaders_outline_counts_those_who_spoke_as_the_minutes_do(people):
+    halls = ThreeHalls(people)
+    halls.about["甲一"].delivery = "written"
+    halls.about["甲一"].save()
+    halls.meets("东河片区")
+    outline = comment_outline(halls.plan.meetings.get())
+    assert outline.overview == "今天，会议听取4名镇人大代表述职，1名代表以书面形式述职。"
+    assert outline.demands == ("多到群众中去；反映的问题要件件有回音。",)

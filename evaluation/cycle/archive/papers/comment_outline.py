@@ -4,9 +4,10 @@ from typing import Any
 
 from documents.facts import CommentOutline
 from documents.facts.comment_outline import Speaker
+from documents.statements.parts import whole_sentences
 from documents.statements.substance import DutyTotals
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.proceedings.course import speeches_at
+from evaluation.cycle.meeting.proceedings.course import speeches_at, turns_at
 from evaluation.cycle.meeting.proceedings.paper_facts import where
 from evaluation.cycle.meeting.queries import agenda_of
 from evaluation.cycle.report.duty_totals import duty_totals
@@ -33,6 +34,13 @@ def comment_outline(meeting: Meeting) -> CommentOutline:
         )
         for about in subjects
     )
-    said = (speech.text for speech in speeches_at(meeting) if speech.kind == "leadership")
-    demands = tuple(line.strip() for text in said for line in text.splitlines() if line.strip())
-    return CommentOutline(**shared, speakers=tuple(speakers), duty=total, demands=demands)
+    turns = turns_at(meeting)
+    said = (whole_sentences(speech.text) for speech in speeches_at(meeting) if speech.kind == "leadership")
+    return CommentOutline(
+        **shared,
+        speakers=tuple(speakers),
+        written=len(turns.written),
+        silent=len(turns.silent),
+        duty=total,
+        demands=tuple(line for text in said for line in text.splitlines()),
+    )

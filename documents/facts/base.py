@@ -269,10 +269,6 @@ class Paper:
         """Without what moves on after its day and does not make it false. Copies are compared in this form."""
         return self
 
-    def as_unsent(self) -> Paper:
-        """Return the form in which a copy that was only downloaded is compared."""
-        return self.without_progress()
-
     def as_signed_on(self, _day: date) -> Paper:
         """With the deadlines that a letter of that day can name."""
         return self

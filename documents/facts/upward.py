@@ -385,10 +385,6 @@ class PresidiumReport(OfYear):
         others = self.stated.reported - sum(len(meeting.rows) for meeting in self.joined)
         return upward.joined_said(self.joined, max(self.deputy_count, others))
 
-    def as_unsent(self) -> PresidiumReport:
-        """Return the facts by which an unsent print is compared. An undated report is outdated by later progress."""
-        return self.without_progress() if self.made_on else replace(self, archived=False)
-
     def without_progress(self) -> PresidiumReport:
         """Return the facts without what changes after sending: progress on problems, talks, roster and archive."""
         return replace(
@@ -542,10 +538,6 @@ class ResultBulletin(OfYear):
     def without_progress(self) -> ResultBulletin:
         """Return the facts without the number of unpublished results, which later meetings change."""
         return replace(self, unpublished=0)
-
-    def as_unsent(self) -> ResultBulletin:
-        """Return the facts unchanged, because an unsent bulletin must be up to date in every detail."""
-        return self
 
     def sections(self) -> tuple[Section, ...]:
         return (Section("demands", "有关要求"),)

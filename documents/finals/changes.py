@@ -36,6 +36,16 @@ def plain(line: str) -> str:
     return re.sub(r"[^\S\t]+", "", unicodedata.normalize("NFKC", line)).strip("\t")
 
 
+def without_serials(lines: Sequence[str]) -> list[str]:
+    """Return the lines without the serial numbers of table rows, so that a new row does not change those below it."""
+    kept, is_numbered = [], False
+    for line in lines:
+        first, tab, rest = line.partition("\t")
+        is_numbered = bool(tab) and (is_numbered or plain(first) == "序号")
+        kept.append(rest if is_numbered and first.isdecimal() else line)
+    return kept
+
+
 def changed_lines(old: Sequence[str], new: Sequence[str]) -> tuple[list[list[Segment]], int]:
     """The first lines that differ, each as its segments, and how many differ in all."""
     matcher = SequenceMatcher(None, [*map(plain, old[:MAX_LINES])], [*map(plain, new[:MAX_LINES])])

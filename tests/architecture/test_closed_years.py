@@ -74,6 +74,8 @@ AFTERWARDS = {
     "accept_outdated": "a paper that was sent may prove outdated after sealing; the bundle stays",
     "correct_copy": "or it is corrected, beside the bundle",
     "take_back_acceptance": "so that decision may be taken back",
+    "give_out": "a commendation may go out after sealing; its copy waits for a supplement",
+    "take_back_giving": "so that record may be taken back",
     "file_supplement": "a supplement stands beside what was sealed",
     "final_version": "after sealing an upload is a supplement",
     "upload_final": "after sealing an upload is a supplement",

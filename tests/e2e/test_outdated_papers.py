@@ -12,6 +12,7 @@ from tests.evaluation.cycle.archive.signed import PDF, download, edited
 from tests.evaluation.cycle.review.test_reviews import failed_review
 from tests.evaluation.cycle.review.test_sealed_review import passed_at_second
 from tests.evaluation.cycle.single.typed import day, hold, pack
+from tests.evaluation.outcomes.appraisal.test_commending import choose
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -31,7 +32,9 @@ def test_the_clerk_is_led_from_the_to_do_to_a_decision(settings, tmp_path, peopl
 
     clerk = (desk if size == "desk" else phone)(people.insider)
     clerk.opens("/").sees("已发文书与现状不符")
-    clerk.opens(f"{reverse('list_papers', args=[code])}?meeting={meeting.code}").sees("已印出，请重印")
+    clerk.opens(f"{reverse('list_papers', args=[code])}?meeting={meeting.code}").sees("会议记录")
+    clerk.page.locator("summary", has_text="其他文书").click()
+    clerk.sees("会议纪要")
     clerk.opens(reverse("seal_bundle", args=[code])).presses("述职评议工作报告").sees("该文书印发后情况有变")
     clerk.writes("理由", "已电话说明").presses("维持原件").sees("撤销此决定")
     clerk.presses("发更正件").sees("撤回")
@@ -61,6 +64,15 @@ def test_a_review_is_corrected_and_sealed(settings, tmp_path, people, desk, phon
     seal_bundle(plan=plan, by=by)
     clerk.opens(reverse("single_meeting", args=[tally.meeting.code])).sees("一并封存")
     clerk.opens(reverse("archive", args=[failed_review(by)[0].code])).sees("须安排再次测评")
+
+
+@pytest.mark.parametrize("size", ["desk", "phone"])
+def test_a_commendation_is_given_out_with_one_click(settings, tmp_path, people, desk, phone, size):
+    settings.MEDIA_ROOT = tmp_path
+    choose(people, people.deputy_mandate)
+    clerk = (desk if size == "desk" else phone)(people.insider)
+    clerk.opens(reverse("commend", args=[2025])).sees("此文书按现有记录生成")
+    clerk.presses("登记已发出").sees("此后下载的都是这份留存件")
 
 
 def test_back_brings_no_tick_that_the_page_has_ceased_to_propose(settings, tmp_path, people, desk):

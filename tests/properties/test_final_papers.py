@@ -1,4 +1,4 @@
-"""Whatever is entered later, the download of a final paper stays the same file."""
+"""Whatever is entered later, a paper that was given out stays the same file, and one that was only read follows."""
 
 import random
 from dataclasses import replace
@@ -14,8 +14,10 @@ from documents.statements.count import day_words
 from evaluation.base.roster.actions.congress import open_term, set_office
 from evaluation.base.roster.actions.mandates import add_deputy, end_mandate
 from evaluation.base.roster.models import DeputyGroup, Mandate, PriorReport
+from evaluation.cycle.archive.actions.final_copies import give_out
 from evaluation.cycle.archive.actions.issue_letter import issue_letter
 from evaluation.cycle.archive.comparing.outdated import compare_copy
+from evaluation.cycle.archive.filing.use import GIVEN_BY_HAND
 from evaluation.cycle.archive.models import KeptCopy
 from evaluation.cycle.archive.receivers.given_out import has_left_office
 from evaluation.cycle.archive.receivers.upgrading import follow_release
@@ -29,6 +31,7 @@ from evaluation.outcomes.appraisal.commending.actions import commend
 from evaluation.outcomes.figures.term.actions import give_table, import_reports, take_back_table
 from evaluation.outcomes.points.actions import publish_quarter
 from evaluation.outcomes.points.schemes import presets
+from evaluation.outcomes.succession.actions import exits
 from tests.evaluation.cycle.archive.kept import run_comparisons
 from tests.evaluation.cycle.result.sheets import days_ago, signed_sheet
 from tests.evaluation.outcomes.points.office import adopt
@@ -44,6 +47,7 @@ def finalise_each_kind(people):
     """Return the address from which each kind is downloaded."""
     by, town, today = people.insider, people.town, timezone.localdate()
     end_mandate(mandate=make_deputy(town, people.term, "甲一"), ended_on=days_ago(30), reason="调离", by=by)
+    case = resigned_and_accepted(people)
     adopt(people, replace(presets()["shigu"], base=Decimal(51)))
     quarter = publish_quarter(quarter=show(people), by=by)
     appraisal = begin_appraisal(congress=town, year=2025, scheme="rongchang", by=by)
@@ -62,6 +66,8 @@ def finalise_each_kind(people):
     sheet = {"signed_by": "周明远", "signed_on": today}
     issue_letter(congress=town, key=key, code="", year=today.year, number=1, sheet=sheet, by=by)
     give_table(term=people.term, by=by)
+    give_out(congress=town, key=f"appraisal_bulletin-{appraisal.code}", by=by)
+    give_out(congress=town, key=(commendation := f"commendation-2025-{people.term.number}"), by=by)
     run_comparisons()
     return {
         "result_sheet": reverse("paper", args=[plan.code, f"result_sheet-{Meeting.objects.get().code}"]),
@@ -70,9 +76,19 @@ def finalise_each_kind(people):
         "points_sheet": reverse("quarter_sheet", args=[quarter.code]),
         "appraisal_sheet": reverse("appraisal_paper", args=[appraisal.code, "appraisal_sheet"]),
         "appraisal_bulletin": reverse("appraisal_paper", args=[appraisal.code, "appraisal_bulletin"]),
+        "commendation": reverse("paper", args=["office", commendation]),
+        "acceptance_decision": reverse("exit_paper", args=[case.code, "decision"]),
         "termination_notice": reverse("mandates_notice", query=period | {"paper": "notice"}),
         "term_sheet": reverse("term_table", query={"term": people.term.number, "as": "word"}),
     }
+
+
+def resigned_and_accepted(people):
+    mandate = make_deputy(people.town, people.term, "乙二")
+    case = exits.open_case(mandate=mandate, grounds=["own_wish"], by=people.insider)
+    exits.record_resignation(case=case, by=people.insider)
+    exits.accept_resignation(case=case, people="镇人大三次会议", by=people.insider)
+    return case
 
 
 def resign_earlier(people):
@@ -155,14 +171,28 @@ def test_a_changed_fact_is_shown_and_its_correction_names_the_first_paper(people
 
 
 def test_an_automatic_copy_has_not_left_the_office(addresses):
-    result = Result.objects.get()
-    assert not has_left_office(result.assessment.plan, Result.objects.all(), timezone.now() - timedelta(days=1))
+    assert not has_left_office(Meeting.objects.get(), Result.objects.all(), timezone.now() - timedelta(days=1))
 
 
 def test_the_upgrade_keeps_what_was_final_without_a_copy(people, addresses):
-    KeptCopy.objects.all().delete()
+    KeptCopy.objects.exclude(kind__in=GIVEN_BY_HAND).delete()
     follow_release()
     assert sorted(KeptCopy.objects.values_list("kind", flat=True)) == sorted(addresses)
+
+
+def test_a_new_row_of_the_terms_table_does_not_change_the_rows_below_it(people, addresses):
+    add_deputy(
+        congress=people.town,
+        name="艾一川",
+        level="town",
+        group=people.first_group,
+        started_on=timezone.localdate(),
+        by=people.insider,
+    )
+    outdated = compare_copy(KeptCopy.objects.get(kind="term_sheet"))
+    shown = ["".join(segment.text for segment in line) for line in outdated.changes]
+    assert "艾一川" not in [line for line in outdated.lines if line[0].isdecimal()][-1], "other rows follow it"
+    assert ["艾一川" in line for line in shown if "|" in line] == [True]
 
 
 def test_a_newer_table_of_the_term_stands_beside_the_first_until_it_is_taken_back(people, addresses):

@@ -22,6 +22,7 @@ from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Mandate, User, VoterRep
 from evaluation.base.table_reader.records import read_records
 from evaluation.cycle.archive.actions.filing import file_paper
+from evaluation.cycle.archive.actions.final_copies import give_out
 from evaluation.cycle.archive.actions.final_versions import store_final, withdraw_final
 from evaluation.cycle.archive.actions.issue_letter import issue_letter, prepare_letter, withdraw_letter
 from evaluation.cycle.archive.actions.supplements import file_supplement
@@ -298,6 +299,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         },
         import_reports: {"reports": []},
         issue_letter: letter | {"number": 1},
+        give_out: {"key": lambda _row: f"commendation-{world.commendation.year}-{people.term.number}"},
         file_paper: {"kind": "agenda"},
         prepare_letter: letter,
         store_final: letter | {"upload": Upload((("pdf", b"%PDF-1.4"),))},

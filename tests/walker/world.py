@@ -182,12 +182,16 @@ class World(Cycle):
         later = factories.make_plan(self.people.town, year=next(self.cast.years))
         paper = Paper.objects.create(plan=later, kind="presidium_report", sha256="00", size=1, made_by=self.by)
         return later.copies_kept.create(
-            key="upward", kind=paper.kind, paper=paper, lines=["旧"], edition=edition(), by=self.by, **facts
+            paper=paper, lines=["旧"], edition=edition(), by=self.by, **{"key": "upward", "kind": paper.kind} | facts
         )
 
     @cached_property
     def printed_copy(self) -> KeptCopy:
         return self._make_copy()
+
+    @cached_property
+    def given_out_copy(self) -> KeptCopy:
+        return self._make_copy(key="commendation", kind="commendation", is_sent=True, final_step="given_out")
 
     @cached_property
     def outdated_copy(self) -> KeptCopy:

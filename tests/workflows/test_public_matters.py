@@ -13,6 +13,7 @@ from documents.statements.count import day_words
 from evaluation.base.core.codes import private_code_digest
 from evaluation.base.core.models import Todo
 from evaluation.base.core.todos import late
+from evaluation.base.roster.actions.congress import set_office
 from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.catalogue import of_plan
 from evaluation.cycle.archive.papers.year import presidium_report
@@ -21,11 +22,13 @@ from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.opinion.actions.settling import refer_opinion
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.rectification.matters.actions.handing import withdraw_matter
 from evaluation.cycle.rectification.matters.queries import public_matters
 from evaluation.cycle.rectification.models import PublicMatter
 from evaluation.cycle.rectification.problems.account import account_of
 from evaluation.cycle.rectification.problems.courses import courses_of
 from tests.evaluation.cycle.rectification.test_following import text_of
+from tests.golden.reading_back import lines_of
 from tests.menus import lines_on, marked_on
 from tests.people import join, sign_in
 from tests.tabs import Tab
@@ -188,6 +191,17 @@ def test_a_matter_is_given_back_and_taken_again(office):
     assert (Opinion.objects.get(text=WEAK).assessment, account_of(office.second).undecided) == (None, [])
 
 
+def test_the_letter_is_given_out_with_its_matters_until_they_are_withdrawn(office, people):
+    office.hand_over_all()
+    run_due()
+    address = reverse("paper", args=[office.plan.code, office.letters()[0].key])
+    set_office(congress=people.town, name="松岚镇人大", by=office.by)
+    assert "松岚" not in "".join(lines_of(office.client.get(address).content))
+    for matter in PublicMatter.objects.all():
+        withdraw_matter(matter=matter, by=office.by)
+    assert office.client.get(address).status_code == 404
+
+
 def test_a_referred_entry_leaves_the_letter_with_the_words_that_repeated_it(office):
     office.save(YELLOW, chosen="joint", move="并入：路灯")
     office.save(LAMPS, wording="水发黄，且路灯款被挪用", unit="镇人民政府", due_on=day(30))
@@ -231,7 +245,8 @@ def test_matters_outlast_the_sealing_and_leave_the_bundle_as_it_is(people):
     run_due()
     assert office.asked() == []
     assert Path(office.plan.bundles.get().file.path).read_bytes() == sealed
-    assert list(office.plan.papers.values()) == papers
+    assert list(office.plan.papers.filter(pending=False).values()) == papers
+    assert [paper.kind for paper in office.plan.papers.filter(pending=True)] == ["matters_letter"]
     assert not office.plan.copies_kept.exclude(outdated_digest="").exists()
 
 

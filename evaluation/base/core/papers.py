@@ -8,7 +8,7 @@ from django.http import HttpRequest, HttpResponse
 
 from documents.conversion.libreoffice import to_pdf
 from documents.downloads import WORD, download
-from documents.facts import KINDS, Paper, kind_of
+from documents.facts import Paper, kind_of
 from documents.finals import media_type
 from documents.papers import file_name, render
 from evaluation.base.core.hooks import FINAL_FILE, ISSUED_FILE, KEPT_FILE, RENDER_FOR_OFFICE
@@ -45,15 +45,26 @@ def send_office_paper(
 ) -> HttpResponse:
     """Return one of the `OFFICE_PAPERS` as a download.
 
-    The first of these that exists is sent: the uploaded final version, the issued letter, the stored copy. Otherwise
-    the paper is rendered now. `prefix` is put before the usual file name. A letter passes its own `key`.
+    What `send_fixed_paper` finds is sent. Otherwise the paper is rendered now. `prefix` is put before the usual file
+    name. A letter passes its own `key`.
     """
-    key, pdf = key or f"{kind_of(paper)}-{reference}", request.GET.get("as") == "pdf"
+    if fixed := send_fixed_paper(request, congress, key or f"{kind_of(paper)}-{reference}", prefix):
+        return fixed
+    data = RENDER_FOR_OFFICE.answer(congress, paper)
+    return send_word(data, prefix + file_name(paper), pdf=request.GET.get("as") == "pdf")
+
+
+def send_fixed_paper(request: HttpRequest, congress: Congress, key: str, prefix: str = "") -> HttpResponse | None:
+    """Return the uploaded final version of this paper, or else the issued letter, or else the kept copy, or None.
+
+    It needs no facts, so a page asks it first if the paper's subject can be taken back.
+    """
+    pdf = request.GET.get("as") == "pdf"
     if final := FINAL_FILE.answer(congress, key):
         name, data = final
         return download(data, name, media_type(name))
-    if KINDS[kind_of(paper)].letter and (issued := ISSUED_FILE.answer(congress, key)):
+    if issued := ISSUED_FILE.answer(congress, key):
         return send_word(issued[1], issued[0], pdf=pdf)
     if kept := KEPT_FILE.answer(congress, key):
         return send_word(kept[1], prefix + kept[0], pdf=pdf)
-    return send_word(RENDER_FOR_OFFICE.answer(congress, paper), prefix + file_name(paper), pdf=pdf)
+    return None

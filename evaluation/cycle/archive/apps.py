@@ -7,7 +7,6 @@ from django.utils.module_loading import autodiscover_modules
 from evaluation.base.core.hooks import FINAL_FILE, ISSUED_FILE, KEPT_FILE, RENDER_FOR_OFFICE
 from evaluation.base.core.signals import event_logged
 from evaluation.cycle.meeting.hooks import TO_PRINT_AGAIN
-from evaluation.cycle.meeting.signals import about_to_begin, held_on_another_day
 from evaluation.cycle.result.hooks import DOWNLOADED, GIVEN_OUT
 from voting.hooks import FINAL_BALLOT, PAPER_BALLOT
 
@@ -18,7 +17,6 @@ class ArchiveConfig(AppConfig):
 
     def ready(self) -> None:
         """Each app registers its papers in its `catalogue.py`. Settled rectification asks for its supplement."""
-        from evaluation.cycle.archive.actions.copies import compare_before_meeting, note_another_day  # noqa: PLC0415
         from evaluation.cycle.archive.actions.second_reports import ask_for_second_supplement  # noqa: PLC0415
         from evaluation.cycle.archive.actions.step_supplements import ask_for_step_supplement  # noqa: PLC0415
         from evaluation.cycle.archive.actions.supplements import ask_for_supplement  # noqa: PLC0415 - needs the models
@@ -44,8 +42,6 @@ class ArchiveConfig(AppConfig):
         import_module("evaluation.cycle.archive.reversals")
         pre_delete.connect(keep_place, sender="plan.Plan")
         pre_delete.connect(note_deleted_item, sender="rectification.Item")
-        about_to_begin.connect(compare_before_meeting)
-        held_on_another_day.connect(note_another_day)
         GIVEN_OUT.register(has_left_office)
         DOWNLOADED.register(downloaded_titles)
         event_logged.connect(note_change)

@@ -187,13 +187,6 @@ class ChangedAgain(Refusal):
     now = _("Read the differences, then decide again.")
 
 
-class CopyStays(Refusal):
-    code = "archive.copy_stays"
-    what = _("This copy cannot be removed.")
-    why = _("It was sent or sealed.")
-    now = _("Send a correction, or seal a supplement.")
-
-
 class NothingToCorrect(Refusal):
     code = "archive.nothing_to_correct"
     what = _("No correction was sealed.")

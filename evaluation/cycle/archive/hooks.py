@@ -12,16 +12,13 @@ if TYPE_CHECKING:
     from documents.facts.appraisal import Choice
     from documents.facts.upward import StatedYear
     from evaluation.base.roster.models import Congress, Membership
-    from evaluation.cycle.archive.keeping.final_step import FinalPapers, FinalSteps
+    from evaluation.cycle.archive.keeping.final_step import FinalPapers
     from evaluation.cycle.archive.papers.private_grades import CountedGrades
     from evaluation.cycle.archive.unfinished import Awaited
     from evaluation.cycle.plan.models import Plan
 
 # What else must be finished before a plan is sealed.
 CHECKS_BEFORE_SEALING: Registry[Callable[[Plan], Iterable[Awaited]]] = Registry()
-
-# The steps that have made a later app's papers about a plan final.
-FINAL_STEPS: Registry[Callable[[Plan], FinalSteps]] = Registry()
 
 # By kind: those of `OFFICE_PAPERS` that are kept once they are final or issued. An app adds its own in `catalogue.py`.
 FINAL_OFFICE_PAPERS: Registry[FinalPapers] = Registry()

@@ -88,7 +88,9 @@ def plan_of_holder(holder: Holder) -> Plan | None:
 
 
 class KeptCopy(models.Model):
-    """A copy (留存件) of a paper as it was when it was printed, signed, sent or made final.
+    """A copy (留存件) of a paper as it was when it was given out, uploaded or downloaded.
+
+    Only a copy with `is_sent` was given out. It is the paper, and only it can have a correction.
 
     A copy belongs to either a plan or a congress. A congress's copy is of a kind in `OFFICE_PAPERS`, and its key names
     its subject. Voting slips and key cards are never kept.
@@ -105,7 +107,7 @@ class KeptCopy(models.Model):
     paper = models.ForeignKey(Paper, models.CASCADE, null=True, blank=True, related_name="copies")
     is_form = models.BooleanField(default=False)  # a form has no file; only its text is kept, for comparison
     is_sent = models.BooleanField(default=False)  # issued with a number, reported upward, or kept for a final step
-    # The `FinalStep` for which the copy was kept automatically. Such a copy is no proof that the paper left the office.
+    # The `FinalStep` for which the copy was kept; empty for one that was issued or reported.
     final_step = models.CharField(max_length=80, blank=True, default="", db_default="")
     downloaded_at = models.DateTimeField(null=True, blank=True)  # the office's last download; None if there was none
     is_replaced = models.BooleanField(default=False)  # a later copy replaced it, or it was withdrawn

@@ -12,10 +12,8 @@ from evaluation.base.core.undoing.way_back import NO_CHANGE, REPEAT, Correction,
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.relations import staff
 from evaluation.base.roster.states import Role
-from evaluation.cycle.archive.comparing.outdated import perhaps_unused
 from evaluation.cycle.archive.errors import (
     AlreadyReported,
-    CopyStays,
     NothingToSupplement,
     NotOutdated,
     NotReportable,
@@ -23,6 +21,7 @@ from evaluation.cycle.archive.errors import (
     Sealed,
 )
 from evaluation.cycle.archive.filing.register import lock_holder
+from evaluation.cycle.archive.filing.use import GIVEN_BY_HAND
 from evaluation.cycle.archive.models import Bundle, KeptCopy, Supplement
 from evaluation.cycle.archive.queries import SEALED, bundles, holding_own_untold, without_result
 from evaluation.cycle.meeting import transitions as meeting
@@ -159,23 +158,15 @@ of_copy = partial(
 )
 SENT = Condition(Q(is_sent=True, is_replaced=False) & (Q(plan=None) | Q(plan__state__in=OUT)), NotOutdated)
 CORRECT_COPY = of_copy("archive.correct_copy", needs=[SENT, Condition(~Q(final_step=""), NotOutdated)], back=REPEAT)
-ACCEPT_OUTDATED = of_copy(
-    "archive.accept_outdated",
-    needs=[Condition(SENT.holds | Q(pk__in=perhaps_unused().values("pk")), NotOutdated)],
-    back=Correction("archive.take_back_acceptance"),
-)
+ACCEPT_OUTDATED = of_copy("archive.accept_outdated", needs=[SENT], back=Correction("archive.take_back_acceptance"))
 TAKE_BACK_ACCEPTANCE = of_copy(
     "archive.take_back_acceptance",
-    needs=[
-        Condition(~Q(accepted_digest="") & (SENT.holds | Q(is_sent=False, plan__state=PlanState.RUNNING)), NotOutdated)
-    ],
+    needs=[SENT, Condition(~Q(accepted_digest=""), NotOutdated)],
     back=Correction("archive.accept_outdated"),
 )
-DISCARD_COPY = of_copy(
-    "archive.discard_copy",
-    needs=[
-        Condition(Q(is_sent=False, paper__final=None), CopyStays),
-        Condition(Q(plan__state=PlanState.RUNNING) | Q(paper__pending=True), CopyStays),
-    ],
-    back=Correction("archive.file_paper"),
+GIVE_OUT = of_congress("archive.give_out", back=Correction("archive.take_back_giving"))
+TAKE_BACK_GIVING = of_copy(
+    "archive.take_back_giving",
+    needs=[SENT, Condition(Q(kind__in=GIVEN_BY_HAND) & ~Q(final_step=""), NotOutdated)],
+    back=Correction("archive.give_out"),
 )

@@ -1,6 +1,6 @@
 """What a year still waits for, before it is sealed: read from the rows of the deputies, like everybody's to-dos."""
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import date
 from operator import attrgetter
@@ -19,11 +19,10 @@ from evaluation.cycle.archive.filing.use import had_feedback
 from evaluation.cycle.archive.hooks import CHECKS_BEFORE_SEALING
 from evaluation.cycle.archive.queries import off_the_ballot, open_further_ratings, without_result
 from evaluation.cycle.meeting.states import MeetingState
-from evaluation.cycle.opinion.catalogue import forums
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.outstanding import still_collecting, still_waiting
-from evaluation.cycle.opinion.queries import TO_CARRY, deputy_in_office, released
-from evaluation.cycle.opinion.states import TO_BE_READ, Channel
+from evaluation.cycle.opinion.queries import TO_CARRY, deputy_in_office
+from evaluation.cycle.opinion.states import TO_BE_READ
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.own_steps.declaring import own_steps_of
 from evaluation.cycle.plan.queries import rules_of, taking_part
@@ -271,24 +270,6 @@ def without_report(plan: Plan) -> list[str]:
         return []
     lacking = taking_part(plan).filter(report__state=ReportState.DRAFTING, report__accepted=None)
     return list(lacking.order_by("order", "pk").values_list(subject_name(), flat=True))
-
-
-def without_record(plan: Plan) -> list[tuple[str, str]]:
-    """Return the title and address of each paper about an event that the archive lacks, as it makes none of them."""
-    if not has_step(plan, Stage.OPINIONS):
-        return []
-    copies = plan.copies_kept.filter(kind__in=("visit_record", "forum_record"))
-    kept = dict(copies.values_list("key", "assessment__code"))
-    heard = released().filter(assessment__plan=plan, channel=Channel.VISIT, collector__isnull=False)
-    visits = heard.order_by("assessment__order").values_list(
-        "assessment__code", subject_name("assessment__"), "heard_on", "place", "collector"
-    )
-    names = {code: name for code, name, *_visit in visits}
-    lacking = Counter(code for code, *_visit in set(visits)) - Counter(kept.values())
-    of_kind = reverse("papers_of_kind", args=[plan.code, "visit_record"])
-    links = [(labelled("走访记录", name), f"{of_kind}?about={code}") for code, name in names.items() if code in lacking]
-    unkept = (entry for entry in forums(plan) if entry.key not in kept)
-    return links + [(f"{each.title} {each.about}", reverse("paper", args=[plan.code, each.key])) for each in unkept]
 
 
 def going_on(plan: Plan, reader: Membership | None = None) -> list[str]:

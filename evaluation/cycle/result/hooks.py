@@ -11,7 +11,8 @@ if TYPE_CHECKING:
 
     from django.db.models import QuerySet
 
-    from evaluation.cycle.plan.models import Assessment, Plan
+    from evaluation.cycle.meeting.models import Meeting
+    from evaluation.cycle.plan.models import Assessment
     from evaluation.cycle.result.models import Result
     from evaluation.cycle.result.raised.gathering import Raised
     from evaluation.cycle.result.telling.deliveries import Deliveries
@@ -31,11 +32,11 @@ TOPICS_OF_MATTERS: Registry[Callable[[int, Sequence[Raised]], Mapping[str, str]]
 # The unit to which each of these public entries about a subject was handed over, by the entry's key.
 UNITS_IN_CHARGE: Registry[Callable[[Assessment, Sequence[Raised]], Mapping[str, str]]] = Registry()
 
-# Whether one of these results of a plan was given out after this moment.
-GIVEN_OUT: Registry[Callable[[Plan, QuerySet[Result], datetime], bool]] = Registry()
+# Whether one of these results of a meeting was given out after this moment.
+GIVEN_OUT: Registry[Callable[[Meeting, QuerySet[Result], datetime], bool]] = Registry()
 
-# The titles of the papers that tell of these results of a plan, were made after this moment, and were downloaded.
-DOWNLOADED: Registry[Callable[[Plan, QuerySet[Result], datetime], list[str]]] = Registry()
+# The titles of the papers that tell of these results of a meeting, were made after this moment, and were downloaded.
+DOWNLOADED: Registry[Callable[[Meeting, QuerySet[Result], datetime], list[str]]] = Registry()
 
 # By `Plan.process`: how a process delivers its results, if it does so formally.
 DELIVERIES: Registry[Deliveries] = Registry()

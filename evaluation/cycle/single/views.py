@@ -131,7 +131,7 @@ def _hold_under(request: MemberRequest, plan: Plan) -> HttpResponse:
 
 
 def _made(request: MemberRequest, meeting: Meeting) -> HttpResponse:
-    if meeting.has_one_page and meeting.starts_at > timezone.now():  # a download is kept as printed
+    if meeting.has_one_page and meeting.starts_at > timezone.now():  # the archive holds the last download
         request.session[FRESH] = meeting.code
     return redirect("single_meeting" if meeting.has_one_page else "meeting", meeting.code)
 
@@ -164,20 +164,22 @@ def revise_meeting(request: MemberRequest, code: str) -> HttpResponse:
 
 
 def _outdated_papers(meeting: Meeting) -> list[KeptCopy]:
-    """Return the outdated copies that concern this meeting. Those of rectification change as its work goes on."""
-    copies = outdated_among(holder_of(meeting.plan))
+    """Return the outdated papers about this meeting that were given out or uploaded.
+
+    The notice of the meeting's changes names the downloads. Papers of rectification change as its work goes on.
+    """
+    copies = [copy for copy in outdated_among(holder_of(meeting.plan)) if copy.is_sent or copy.is_final]
     return [copy for copy in copies if copy.meeting_code in {"", meeting.code} and copy.kind not in OF_RECTIFICATION]
 
 
 def _context(request: MemberRequest, code: str) -> dict[str, object]:
     meeting = _meeting(request, code)
-    is_over = meeting.state == MeetingState.CLOSED
     return {
         "page": MeetingPage(meeting, request.membership),
         "meeting": meeting,
         "leads": True,
         "changes": changes_of(meeting),
-        "outdated": readable_copies(request.membership, _outdated_papers(meeting)) if is_over else (),
+        "outdated": readable_copies(request.membership, _outdated_papers(meeting)),
         "printed_ballots": printed_ballots(meeting, poll_of(meeting)),
         "rated_chair": rated_chair(meeting),
         "cancel_form": ReasonForm(),

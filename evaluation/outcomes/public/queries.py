@@ -14,7 +14,7 @@ from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.roster.models import Congress, Mandate, Term
 from evaluation.base.roster.public_names import public_name
 from evaluation.base.roster.seats.holding import seated
-from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.states import SubjectKind
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import public_results
@@ -128,8 +128,9 @@ def results_of(congress: Congress) -> QuerySet[Result]:
     return found.prefetch_related("grades").order_by("-assessment__plan__year", "assessment__order", "pk")
 
 
-def shows_results(plan: Plan, results: QuerySet[Result], _since: object) -> bool:
+def shows_results(meeting: Meeting, results: QuerySet[Result], _since: object) -> bool:
     """Whether the public pages show one of these."""
+    plan = meeting.plan
     site = Site.objects.filter(congress=plan.congress_id).first()
     return bool(site and site.shows(Part.RESULTS)) and results_of(plan.congress).filter(pk__in=results).exists()
 

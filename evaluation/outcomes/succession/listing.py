@@ -43,6 +43,11 @@ def notice_of_departure(mandate: Mandate) -> Letter | None:
     return next((letter for letter in issued if row_key(LEFT, mandate) in (letter.listed or ())), None)
 
 
+def period_of(first: date, last: date) -> str:
+    """Return these days as they stand in the key of a notice."""
+    return f"{first:%Y%m%d}-{last:%Y%m%d}"
+
+
 def notices_between(congress: Congress, first: date, last: date, cases: QuerySet[ExitCase]) -> list[Notice]:
     """Return the notices that were issued for these days, then those of the changes that no notice has listed.
 
@@ -52,7 +57,7 @@ def notices_between(congress: Congress, first: date, last: date, cases: QuerySet
     changes = changes_between(congress, first, last, cases)
     if changes is None:
         return []
-    period, parts = f"{first:%Y%m%d}-{last:%Y%m%d}", changes.parts
+    period, parts = period_of(first, last), changes.parts
     stem = f"termination_notice-{period}"
     numbered = Letter.objects.filter(congress=congress, plan=None, key__startswith=stem, number__isnull=False)
     latest = {letter.key.removeprefix(stem): letter for letter in numbered.select_related("number")}

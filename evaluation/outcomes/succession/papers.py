@@ -33,6 +33,13 @@ ACCEPTS: dict[str, set[str]] = {
 }
 # the same article: accepting these is filed with the next higher standing committee, which announces it
 FILED_ABOVE = {Level.CITY, Level.PROVINCE}
+# The kinds of a case's papers that are issued or adopted, by the key in their address.
+GIVEN_OUT = {
+    "decision": "acceptance_decision",
+    "notice": "acceptance_notice",
+    "termination": "termination_notice",
+    "post": "termination_notice",
+}
 
 
 def papers_of(case: ExitCase) -> dict[str, Paper]:

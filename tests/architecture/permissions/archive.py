@@ -1,6 +1,6 @@
 """Addresses of the archive; `tests/architecture/test_permissions.py` tells how to read this."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from typing import Any
 
 from django.core.files.base import ContentFile
@@ -11,6 +11,7 @@ from evaluation.cycle.archive.catalogue import upward_report
 from evaluation.cycle.archive.letters.issuing import make_draft
 from evaluation.cycle.archive.models import Bundle
 from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
+from evaluation.outcomes.appraisal.models import Commendation
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 
@@ -37,7 +38,8 @@ kept_file          GET    200     404    404    404    404   404     404    404 
 take_back_acceptance POST 409     404    404    404    404   404     404    404    404   | 404    404   404    | in
 correct_copy       POST   409     404    404    404    404   404     404    404    404   | 404    404   404    | in
 office_copy        GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
-discard_copy       POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
+take_back_giving   POST   409     404    404    404    404   404     404    404    404   | 404    404   404    | in
+give_out           POST   set     403    403    404    404   404     404    404    404   | 404    404   404    | in
 supplement         GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
 file_supplement    POST   409     404    404    404    404   404     404    403    404   | 404    404   404    | in
 letters            GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
@@ -98,6 +100,9 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     letters = ("letter", "letter_sheet", "issue_letter", "withdraw_letter")
     found |= {name: {"code": plan.code, "key": "mobilisation"} for name in letters}
     number = {"number": bundle.pk}
+    meeting_that_chose = {"decided_by": "镇人大主席团", "decided_on": date(plan.year, 1, 1)}
+    chosen = Commendation.objects.create(congress=people.town, year=plan.year, term=plan.term, **meeting_that_chose)
+    chosen.mandates.add(people.deputy_mandate)
     upload_final(congress=people.town, plan=plan, key="upward", files=[("报告.pdf", b"%PDF-1.4")], by=people.insider)
     report = {"code": plan.code, "key": "upward"}
     found |= {
@@ -109,7 +114,8 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     bundle.supplements.create(number=1, file=bundle.file.name, size=2, retention_classes=[], sealed_by=people.insider)
     keep_printed(plan, [make_draft(people.town, next(upward_report(plan)))], people.insider)
     copy = {"code": plan.copies_kept.latest("pk").code}
-    found |= dict.fromkeys(("kept_copy", "kept_file", "correct_copy", "take_back_acceptance", "discard_copy"), copy)
+    found |= dict.fromkeys(("kept_copy", "kept_file", "correct_copy", "take_back_acceptance", "take_back_giving"), copy)
+    found["give_out"] = {"code": plan.code, "key": "commendation"}
     found["office_copy"] = {"key": "points_sheet-none"}
     found["papers_of_kind"] = {"code": plan.code, "kind": "feedback_letter"}
     found["supplement"] = number | {"serial": 1}

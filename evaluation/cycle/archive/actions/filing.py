@@ -20,8 +20,9 @@ from evaluation.cycle.archive.bundles.of_record import KEPT_BESIDE, Place, paper
 from evaluation.cycle.archive.bundles.of_record import papers as papers_of_record
 from evaluation.cycle.archive.catalogue import entries, entries_at
 from evaluation.cycle.archive.comparing.editions import edition
-from evaluation.cycle.archive.comparing.outdated import outdated_prints, watched
-from evaluation.cycle.archive.filing.finals import current_finals, superseded_prints
+from evaluation.cycle.archive.comparing.outdated import keys_of_outdated_finals, watched
+from evaluation.cycle.archive.filing.downloads import ONLY_DOWNLOADED, keys_asked_for, standing_downloads
+from evaluation.cycle.archive.filing.finals import current_finals
 from evaluation.cycle.archive.filing.register import content_of, filed_papers, holds, lock_plan
 from evaluation.cycle.archive.filing.use import (
     BEFORE_A_MEETING,
@@ -76,7 +77,7 @@ def file_paper(
 def file_papers(
     *, plan: Plan, by: Membership, pdf: bool = True, progress: Progress = lambda _done, _of: None
 ) -> list[Paper]:
-    """Make every paper of which no copy was kept, and file all as Word and as PDF where that is possible.
+    """Make the papers that were not given out as the records stand, and file all as Word and, if possible, as PDF.
 
     Each paper is kept in a transaction of its own, so it can be stopped and started again.
     """
@@ -89,6 +90,8 @@ def file_papers(
     places = {place_for(entry) for entry in wanted}
     unwanted = [paper for paper in drafts().filter(plan=plan) if place_of(paper) not in places]
     drop_stale_drafts(plan, unwanted)
+    if has_changed(plan) or not is_sealed(plan):
+        _set_aside_downloads_of_others(plan, {entry.key for entry in wanted})
     if has_changed(plan):
         _set_obsolete_aside(plan, places)
     of = len(wanted) * (2 if with_pdf else 1)
@@ -102,9 +105,15 @@ def file_papers(
 
 
 def to_be_filed(plan: Plan, offered: Iterable[Entry]) -> list[Entry]:
-    """Those that may have been used, and those of which the archive would else hold only an outdated print."""
-    outdated = set(outdated_prints(plan).values_list("key", flat=True))
-    return [entry for entry in offered if entry.key in outdated or may_have_been_used(entry)]
+    """Return those that the archive makes by itself, that somebody asked for, or whose final version is outdated."""
+    asked = keys_asked_for(plan) | keys_of_outdated_finals(plan)
+    return [entry for entry in offered if entry.key in asked or may_have_been_used(entry)]
+
+
+def _set_aside_downloads_of_others(plan: Plan, keys: set[str]) -> None:
+    """Take out of the archive the downloads of papers that the records no longer give. Their copies stay."""
+    for key in set(standing_downloads(plan).values_list("key", flat=True)) - keys:
+        standing_downloads(plan).filter(key=key).update(is_replaced=True)
 
 
 def _set_obsolete_aside(plan: Plan, places: set[Place]) -> None:
@@ -133,21 +142,18 @@ def file_drafts(
 ) -> list[Paper]:
     """File those that are not filed, or no longer tell how things stand; return the new rows.
 
-    A paper that was issued or reported is never made again, nor, until it is outdated, one that was printed or
-    (unless `beside_finals`) has a final version.
+    A paper that was given out, or downloaded to prepare a meeting, is never made again. Nor is one that has a final
+    version, until that is outdated or `beside_finals` is set.
     """
     filed = papers_in(filed_papers(plan, kind__in={entry.kind for entry in wanted}))
     known = {place_of(paper): paper for paper in filed if not paper.final and not paper.file_name.endswith(".pdf")}
     known |= {place_of(paper): paper for paper in filed if paper.uploaded and not paper.final}
     settled = set(plan.letters.filter(paper__isnull=False, withdrawn_because="").values_list("key", flat=True))
-    copies = plan.copies_kept.filter(is_replaced=False, is_form=False)
-    outdated = watched().filter(is_sent=False).exclude(outdated_digest="")
-    standing = set(copies.exclude(pk__in=outdated).exclude(OF_A_FINAL).values_list("key", flat=True))
-    standing -= {copy.key for copy in superseded_prints(plan)}
+    copies = plan.copies_kept.filter(is_replaced=False, is_form=False).exclude(OF_A_FINAL).exclude(ONLY_DOWNLOADED)
+    settled |= set(copies.values_list("key", flat=True))
     if not beside_finals:
-        standing |= {key for key, final in current_finals(plan).items() if final.kind not in KEPT_BESIDE}
-    settled |= standing - set(outdated.filter(OF_A_FINAL, plan=plan).values_list("key", flat=True))
-    settled |= set(copies.filter(is_sent=True).values_list("key", flat=True))
+        signed = {key for key, final in current_finals(plan).items() if final.kind not in KEPT_BESIDE}
+        settled |= signed - keys_of_outdated_finals(plan)
     if UpwardReport.objects.filter(plan=plan, paper__isnull=False).exists():
         settled.add("upward")
     papers = []
@@ -174,9 +180,14 @@ def _file_draft(plan: Plan, entry: Entry, known: Paper | None, by: Membership) -
     if known and _is_history(plan, known):
         return None
     draft = make_draft(plan.congress, entry)
-    if is_form(draft.facts) or (known and draft.is_in(known)):
+    downloads = standing_downloads(plan).filter(key=entry.key)
+    if known and draft.is_in(known):
+        downloads.exclude(paper=known).update(is_replaced=True)
         return None
     with transaction.atomic():
+        downloads.update(is_replaced=True)
+        if is_form(draft.facts):
+            return None
         drop_papers(drafts().filter(pk=known.pk) if known else ())
         return file_paper(
             plan=plan,
@@ -211,11 +222,14 @@ def drop_stale_drafts(plan: Plan, filed: Sequence[Paper]) -> None:
     offered: dict[Place, Entry] = {}
     for about, code in {(paper.assessment_id, paper.meeting_code) for paper in filed}:
         offered |= {place_for(entry): entry for entry in entries_at(plan, about, code)}
+    places = {place_of(paper) for paper in filed}
+    still_offered = [entry for place, entry in offered.items() if place in places]
+    wanted = {place_for(entry): entry for entry in to_be_filed(plan, still_offered)} if still_offered else {}
     for paper in filed:
         if _was_for_the_hall(paper):
             continue
-        entry = offered.get(place_of(paper))
-        if not (entry and to_be_filed(plan, [entry]) and make_draft(plan.congress, entry).is_in(paper)):
+        entry = wanted.get(place_of(paper))
+        if not (entry and make_draft(plan.congress, entry).is_in(paper)):
             with transaction.atomic():
                 lock_plan(plan)
                 drop_papers(drafts().filter(pk=paper.pk))

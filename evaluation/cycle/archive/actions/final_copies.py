@@ -9,27 +9,29 @@ from documents.layout.marking import with_mark
 from documents.rollback import atomic_with_files
 from evaluation.base.core import todos
 from evaluation.base.core.transitions import Logged, action
-from evaluation.base.roster.models import Membership
+from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.actions.copies import add_copy, compare_copies, drop_unused, store_draft
 from evaluation.cycle.archive.actions.storing import free_name
 from evaluation.cycle.archive.bundles.of_record import papers_in, place_for, place_of
 from evaluation.cycle.archive.comparing.names import names_in
 from evaluation.cycle.archive.comparing.outdated import compare_copy, digest_of, entry_of
-from evaluation.cycle.archive.errors import ChangedAgain, NotOutdated
-from evaluation.cycle.archive.filing.finals import lines_of
+from evaluation.cycle.archive.errors import ChangedAgain, NotALetter, NotOutdated
+from evaluation.cycle.archive.filing.finals import current_final, lines_of
 from evaluation.cycle.archive.filing.register import content_of, filed_papers, lock_holder
-from evaluation.cycle.archive.filing.use import holder_of
+from evaluation.cycle.archive.filing.use import GIVEN_BY_HAND, holder_of
 from evaluation.cycle.archive.keeping.final_step import FinalStep
 from evaluation.cycle.archive.keeping.steps import final_steps
 from evaluation.cycle.archive.letters.issuing import Draft, correction_mark, make_draft
-from evaluation.cycle.archive.letters.outgoing import find_paper
+from evaluation.cycle.archive.letters.outgoing import find_paper, stored_entry
 from evaluation.cycle.archive.models import OF_A_FINAL, Holder, KeptCopy, congress_of, plan_of_holder
 from evaluation.cycle.archive.queries import is_sealed
-from evaluation.cycle.archive.readers import check_replacing
-from evaluation.cycle.archive.transitions import CORRECT_COPY, OUT
+from evaluation.cycle.archive.readers import check_issuing, check_replacing
+from evaluation.cycle.archive.transitions import CORRECT_COPY, GIVE_OUT, OUT, TAKE_BACK_GIVING
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry
+
+BY_HAND = FinalStep("given_out")
 
 
 def keep_final_papers(holder: Holder, keys: Collection[str] | None = None) -> None:
@@ -43,7 +45,8 @@ def keep_final_papers(holder: Holder, keys: Collection[str] | None = None) -> No
         if holder_of(holder) != holder:
             keep_final_papers(holder_of(holder), keys)
     steps = final_steps(holder)
-    kept = dict(holder.copies_kept.filter(is_sent=True, is_replaced=False).values_list("key", "final_step"))
+    standing = holder.copies_kept.filter(is_sent=True, is_replaced=False).exclude(kind__in=GIVEN_BY_HAND)
+    kept = dict(standing.values_list("key", "final_step"))
     for key in {**steps, **kept}:
         is_issued = kept.get(key) == ""
         wanted = steps[key].name if key in steps else None
@@ -134,7 +137,7 @@ def _set_aside(copy: KeptCopy) -> None:
 
 
 def _release(copy: KeptCopy) -> None:
-    """Delete the copy of a step that was taken back. A plan's paper that was downloaded stays as a print."""
+    """Delete the copy of a step that was taken back. A plan's paper that was downloaded stays as a download."""
     number, paper = copy.pk, copy.paper
     if copy.plan_id and copy.downloaded_at:
         copy.is_sent, copy.final_step, copy.names = False, "", {}
@@ -145,6 +148,45 @@ def _release(copy: KeptCopy) -> None:
         if paper:
             drop_unused(paper)
     todos.refresh(KeptCopy, [number])
+
+
+@action(GIVE_OUT)
+def give_out(*, congress: Congress, key: str, by: Membership, plan: Plan | None = None) -> Logged[KeptCopy]:
+    """Record that a paper of `GIVEN_BY_HAND` went out without a number. From now on it is read from its copy.
+
+    Asked twice it is done once. Raises NotALetter, OwnCase.
+    """
+    holder = lock_holder(plan or congress)
+    if standing := holder.copies_kept.filter(key=key, is_sent=True, is_replaced=False).first():
+        check_issuing(by, plan, stored_entry(standing))
+        return Logged(standing, facts=None)
+    entry = to_give_out(congress, plan_of_holder(holder), key)
+    if entry is None:
+        raise NotALetter
+    check_issuing(by, plan, entry)
+    return Logged(_keep(holder, entry, BY_HAND, by), {"kind": entry.kind}, about=holder)
+
+
+def to_give_out(congress: Congress, plan: Plan | None, key: str) -> Entry | None:
+    """Return this paper if the office can record that it went out. An uploaded final version is fixed already."""
+    if key.partition("-")[0] not in GIVEN_BY_HAND or (plan and plan.state not in OUT):
+        return None
+    return None if current_final(congress, plan, key) else find_paper(congress, plan, key)
+
+
+@action(TAKE_BACK_GIVING)
+def take_back_giving(*, copy: KeptCopy, by: Membership) -> Logged[None]:
+    """Undo `give_out`: the paper follows the records again. If the copy is a correction, the one before it counts."""
+    holder, kind = copy.holder, copy.kind
+    corrected = holder.copies_kept.filter(key=copy.key, is_sent=True, is_replaced=True).exclude(final_step="").last()
+    _release(copy)
+    if corrected:
+        _prints(holder, corrected.key).update(is_replaced=True)
+        corrected.is_replaced = False
+        corrected.save(update_fields=["is_replaced"])
+        compare_copies(holder.copies_kept.filter(pk=corrected.pk))
+        todos.refresh(KeptCopy, [corrected.pk])
+    return Logged(None, {"kind": kind}, about=holder)
 
 
 @action(CORRECT_COPY)

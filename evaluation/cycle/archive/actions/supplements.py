@@ -18,10 +18,10 @@ from evaluation.cycle.archive.actions.storing import free_name
 from evaluation.cycle.archive.bundles.attachments import Attachment, attachments, of_corrected_result, of_talk
 from evaluation.cycle.archive.bundles.contents import supplement_entries
 from evaluation.cycle.archive.bundles.index import supplement_rows
-from evaluation.cycle.archive.bundles.of_record import papers, papers_in, stem_of, superseded_in
+from evaluation.cycle.archive.bundles.of_record import papers, papers_in
 from evaluation.cycle.archive.bundles.writing import digests_in, write_to
 from evaluation.cycle.archive.catalogue import deputies_of, of_deputy, of_plan
-from evaluation.cycle.archive.comparing.outdated import outdated_prints, watched
+from evaluation.cycle.archive.comparing.outdated import watched
 from evaluation.cycle.archive.errors import NothingToSupplement
 from evaluation.cycle.archive.filing.register import filed_papers, pending_papers
 from evaluation.cycle.archive.filing.use import holder_of
@@ -72,7 +72,7 @@ def file_supplement(
         {KINDS[kind].retention for kind in [paper.kind for paper in papers] + [each.kind for each in attached]}
     )
     supplement = Supplement(bundle=bundle, number=number, reason=why, retention_classes=classes, sealed_by=by)
-    entries = supplement_entries(papers, attached, superseded_in(plan, papers))
+    entries = supplement_entries(papers, attached)
     rows = supplement_rows(plan, papers, attached, number)
     write_to(supplement, plan, entries, rows, supplements=bundle.sha256, reason=why)
     Paper.objects.filter(pk__in=[paper.pk for paper in papers]).update(pending=False)
@@ -190,7 +190,7 @@ def file_rectification(
 ) -> list[Paper]:
     """File a deputy's rectification papers as they stand, and the ledger with the year's last item.
 
-    Returns the last making of each, and its PDF if the year was filed with PDFs; no outdated print that is sealed.
+    Returns the last making of each, and its PDF if the year was filed with PDFs.
     """
     plan = assessment.plan
     own = of_deputy(deputies_of(plan).get(pk=assessment.pk))
@@ -200,12 +200,10 @@ def file_rectification(
     compare_copies(watched().filter(plan=plan, key__in=[entry.key for entry in wanted]))
     file_drafts(plan, to_be_filed(plan, wanted), by, beside_finals=True)
     kinds = {"kind__in": [entry.kind for entry in wanted], "uploaded": False}
-    sealed = outdated_prints(plan).filter(paper__pending=False).select_related("paper").defer("lines")
-    outdated = {stem_of(copy.paper) for copy in sealed if copy.paper}
 
     def filed() -> list[Paper]:
         papers = [*filed_papers(plan, assessment=assessment, **kinds), *filed_papers(plan, assessment=None, **kinds)]
-        return list({paper.file_name: paper for paper in papers_in(papers) if stem_of(paper) not in outdated}.values())
+        return list({paper.file_name: paper for paper in papers_in(papers)}.values())
 
     if _was_filed_with_pdfs(plan):
         file_pdfs(plan, filed(), by, lambda done: progress(done, len(wanted) + 1))

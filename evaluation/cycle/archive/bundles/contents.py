@@ -1,6 +1,6 @@
 """The files of a bundle or a supplement: kept papers, attachments, ballot books, tables and the index."""
 
-from collections.abc import Callable, Container, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 
 from documents.bundle import BundleEntry, Folder
@@ -18,7 +18,7 @@ from evaluation.cycle.archive.bundles.data_tables import (
     withdrawals_table,
 )
 from evaluation.cycle.archive.bundles.index import archive_index
-from evaluation.cycle.archive.bundles.of_record import meetings_in, name_in_bundle, named_files, papers, superseded_in
+from evaluation.cycle.archive.bundles.of_record import meetings_in, name_in_bundle, named_files, papers
 from evaluation.cycle.archive.bundles.retention import (
     ATTENDANCE_TABLE,
     GENERAL_OPINIONS_TABLE,
@@ -52,7 +52,7 @@ def bundle_entries(plan: Plan, *, of_correction: bool = False) -> Iterator[Bundl
 
 def _entries(plan: Plan, *, of_correction: bool) -> Iterator[BundleEntry]:
     filed = papers(plan)
-    yield from supplement_entries(filed, attachments(plan), superseded_in(plan, filed))
+    yield from supplement_entries(filed, attachments(plan))
     certified = [poll for poll in polls(plan) if not has_thin_line(poll)]  # the others are for the scrutineers alone
     for poll in certified:
         yield BundleEntry.of(Folder.BALLOT_BOOK, book_name(poll), book_bytes(poll))
@@ -79,12 +79,10 @@ def _entries(plan: Plan, *, of_correction: bool) -> Iterator[BundleEntry]:
         yield BundleEntry(Folder.TABLES, "计票修改记录.csv", lambda: tally_changes_table(changes))
 
 
-def supplement_entries(
-    filed: Iterable[Paper], attached: Iterable[Attachment], old: Container[tuple[str, str]] = ()
-) -> Iterator[BundleEntry]:
-    """The files of these papers and attachments, each in its folder. `old`: kind and stem of superseded prints."""
+def supplement_entries(filed: Iterable[Paper], attached: Iterable[Attachment]) -> Iterator[BundleEntry]:
+    """The files of these papers and attachments, each in its folder."""
     for paper in filed:
-        yield BundleEntry(KINDS[paper.kind].folder, name_in_bundle(paper, old), _content(paper))
+        yield BundleEntry(KINDS[paper.kind].folder, name_in_bundle(paper), _content(paper))
     for attachment, name in named_files(attached):
         if name:
             yield BundleEntry(KINDS[attachment.kind].folder, name, attachment.content)

@@ -25,11 +25,10 @@ from evaluation.cycle.archive.bundles.of_record import (
     papers,
     place_of,
     stem_of,
-    superseded_in,
 )
 from evaluation.cycle.archive.bundles.retention import classes_of
 from evaluation.cycle.archive.catalogue import meeting_name
-from evaluation.cycle.archive.filing.finals import current_finals, superseded_prints
+from evaluation.cycle.archive.filing.finals import current_finals
 from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.filing.use import DELIVERED, SENT_AHEAD
 from evaluation.cycle.archive.models import DeletedPlan, FinalVersion, KeptCopy, Paper, UpwardReport
@@ -80,13 +79,13 @@ def index_rows(plan: Plan, *, of_correction: bool = False) -> Iterator[IndexRow]
     """
     filed, number = papers(plan), plan.bundles.exclude(corrects=None).count() + of_correction
     body = f"{_body(plan)}G{number}" if number else _body(plan)
-    return _numbered(plan, filed, attachments(plan), body, superseded_in(plan, filed))
+    return _numbered(plan, filed, attachments(plan), body)
 
 
 def supplement_rows(
     plan: Plan, filed: Sequence[Paper], attached: Sequence[Attachment], number: int
 ) -> Iterator[IndexRow]:
-    return _numbered(plan, filed, attached, f"{_body(plan)}B{number}", superseded_in(plan, filed))
+    return _numbered(plan, filed, attached, f"{_body(plan)}B{number}")
 
 
 def _body(plan: Plan) -> str:
@@ -99,10 +98,8 @@ def _body(plan: Plan) -> str:
     return f"{BODY}{'P' if plan.is_review else 'H'}{so_far}"
 
 
-def _numbered(
-    plan: Plan, filed: Sequence[Paper], attached: Sequence[Attachment], body: str, old: Container[tuple[str, str]] = ()
-) -> Iterator[IndexRow]:
-    rows, issuer = [*_paper_rows(plan, filed, old)], signature_of(plan.congress)
+def _numbered(plan: Plan, filed: Sequence[Paper], attached: Sequence[Attachment], body: str) -> Iterator[IndexRow]:
+    rows, issuer = [*_paper_rows(plan, filed)], signature_of(plan.congress)
     rows += [
         (
             each.kind,
@@ -120,7 +117,7 @@ def _numbered(
         yield replace(row, code=code)
 
 
-def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, str]]) -> Iterator[tuple[str, IndexRow]]:
+def _paper_rows(plan: Plan, filed: Sequence[Paper]) -> Iterator[tuple[str, IndexRow]]:
     """Each with its kind, and without its 档号. The index does not list itself."""
     meetings, sent = _meeting_names(plan), UpwardReport.objects.filter(plan=plan).first()
     recorded = Item.objects.filter(assessment__plan=plan, steps__recording__isnull=False)
@@ -135,9 +132,6 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
     signed = [copies[paper.pk] for paper in filed if paper.final_id and paper.pk in copies]
     overtaken = {copy.key for copy in signed if copy.outdated_digest and not copy.is_replaced}
     beside_final = {copy.pk: FINAL_COUNTS for copy in copies.values() if _gives_way(copy, finals, overtaken)}
-    beside_final |= {
-        copy.pk: f"印出后情况有变，{FINAL_COUNTS}" for copy in superseded_prints(plan) if copy.pk in beside_final
-    }
     left = {
         place_of(paper)
         for paper in filed
@@ -173,7 +167,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
         copy = copies.get(paper.pk)
         of_review = unreviewed.get(paper.assessment_id, "") if paper.kind == "duty_report" and not final else ""
         of_copy = beside_final.get(copy.pk) if copy and not final else None
-        of_copy = of_copy or _copy_remark(copy, paper, overtaken)
+        of_copy = of_copy or _copy_remark(copy, paper)
         remark = "；".join(filter(None, (remark, of_review, of_copy, _delivery_remark(paper, delivered))))
         if sent and paper.kind == "presidium_report":
             day, number = day or sent.reported_on, sent.document_number
@@ -187,7 +181,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
                 date=_digits(day, plan),
                 pages=pages,
                 remark=f"已撤回：{letter.withdrawn_because}" if letter and letter.withdrawn_because else remark,
-                file_name=name_in_bundle(paper, old),
+                file_name=name_in_bundle(paper),
                 version=f"定稿第{final.number}版" if final else versions.get(paper.pk, ""),
             ),
         )
@@ -261,8 +255,8 @@ def _gives_way(copy: KeptCopy, finals: Container[str], overtaken: set[str]) -> b
     return copy.key in finals and copy.key not in overtaken and not (is_issued or copy.is_replaced)
 
 
-def _copy_remark(copy: KeptCopy | None, paper: Paper, overtaken: set[str]) -> str:
-    """`overtaken`: the keys of outdated final versions. What was printed before one of them is outdated too."""
+def _copy_remark(copy: KeptCopy | None, paper: Paper) -> str:
+    """Return the note on a paper that was given out or uploaded, and was replaced or outdated since."""
     if copy is None:
         return ""
     if copy.is_replaced:
@@ -271,9 +265,7 @@ def _copy_remark(copy: KeptCopy | None, paper: Paper, overtaken: set[str]) -> st
         return f"发出后情况有变，不另更正：{copy.accepted_because}"
     if copy.is_sent:
         return "发出后情况有变，尚未更正" if copy.outdated_digest else ""
-    if not (copy.outdated_digest or copy.key in overtaken):
-        return ""
-    return "定稿后情况有变，与现有记录不符" if paper.final_id else "印出后情况有变"
+    return "定稿后情况有变，与现有记录不符" if paper.final_id and copy.outdated_digest else ""
 
 
 def _delivery_remark(paper: Paper, delivered: Mapping[int, int]) -> str:

@@ -2,16 +2,15 @@
 
 import re
 from collections import Counter
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from django.db.models import BooleanField, ExpressionWrapper, Q, QuerySet
 
 from documents.bundle import safe_name
 from documents.facts import KINDS
 from evaluation.cycle.archive.bundles.attachments import Attachment
-from evaluation.cycle.archive.filing.finals import standing_prints, superseded_prints
 from evaluation.cycle.archive.filing.register import filed_papers, handed_out
-from evaluation.cycle.archive.filing.use import OF_RECTIFICATION, SENT_AHEAD, tells_results
+from evaluation.cycle.archive.filing.use import SENT_AHEAD
 from evaluation.cycle.archive.models import OF_A_FINAL, KeptCopy, Paper
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import MeetingState
@@ -41,7 +40,7 @@ def papers(plan: Plan) -> list[Paper]:
 def papers_in(filed: Sequence[Paper]) -> list[Paper]:
     """Those that count among these files of one plan. A PDF counts as the Word file before it does.
 
-    Left out: what was printed and then printed anew, and what was printed for the hall of a cancelled meeting.
+    Left out: a download that a later file has replaced, and what was printed for the hall of a cancelled meeting.
     """
     cancelled = Meeting.objects.filter(state=MeetingState.CANCELLED).values("code")
     unused = Q(is_replaced=True) | (Q(meeting_code__in=cancelled) & ~Q(kind__in=SENT_AHEAD))
@@ -109,10 +108,11 @@ def place_for(entry: Entry) -> Place:
     return entry.kind, about, entry.meeting_code, number if number.isdecimal() and not entry.meeting_code else ""
 
 
-def name_in_bundle(paper: Paper, old: Container[tuple[str, str]]) -> str:
+def name_in_bundle(paper: Paper, *, as_old_draft: bool = False) -> str:
+    """`as_old_draft`: the name that releases up to 0.7.0 gave to a download that was out of date."""
     name = handed_out(paper)[0] if paper.file_name.endswith(MAY_BECOME_JPEG) else paper.file_name
     stem, _dot, ending = name.rpartition(".")
-    return safe_name(f"{stem[:70]}（旧稿）" if (paper.kind, stem) in old else stem, ending=ending)
+    return safe_name(f"{stem[:70]}（旧稿）" if as_old_draft else stem, ending=ending)
 
 
 def named_files(attached: Iterable[Attachment]) -> Iterator[tuple[Attachment, str]]:
@@ -124,10 +124,3 @@ def named_files(attached: Iterable[Attachment]) -> Iterator[tuple[Attachment, st
             yield attachment, attachment.file_name(alike[name])
         else:
             yield attachment, ""
-
-
-def superseded_in(plan: Plan, filed: Sequence[Paper]) -> set[tuple[str, str]]:
-    kinds = OF_RECTIFICATION.union(filter(tells_results, KINDS))  # a plan or a notice stays what was given out
-    outdated = standing_prints(plan).filter(kind__in=kinds).exclude(outdated_digest="")
-    superseded = {copy.paper_id for copy in (*superseded_prints(plan), *outdated)}
-    return {(paper.kind, stem_of(paper)) for paper in filed if paper.pk in superseded}

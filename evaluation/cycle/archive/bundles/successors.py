@@ -12,7 +12,7 @@ from documents.bundle import write_successor
 from documents.bundle.verify import digest_of
 from documents.facts import KINDS
 from evaluation.cycle.archive.bundles.attachments import Attachment
-from evaluation.cycle.archive.bundles.of_record import name_in_bundle, stem_of
+from evaluation.cycle.archive.bundles.of_record import name_in_bundle
 from evaluation.cycle.archive.bundles.retention import is_destroyed
 from evaluation.cycle.archive.bundles.writing import digests_in, save_sealed
 from evaluation.cycle.archive.errors import BundleDamaged
@@ -54,10 +54,10 @@ def _folder(plan: Plan, kind: str) -> str:
 
 
 def _paths(plan: Plan, papers: Sequence[Paper]) -> Iterator[str]:
-    """Yield where each paper may lie in a bundle: under its name, or marked as a superseded print."""
+    """Yield where each paper may lie in a bundle: under its name, or marked as an old draft."""
     for paper in papers:
-        for superseded in ((), [(paper.kind, stem_of(paper))]):
-            yield f"{_folder(plan, paper.kind)}/{name_in_bundle(paper, superseded)}"
+        for as_old_draft in (False, True):
+            yield f"{_folder(plan, paper.kind)}/{name_in_bundle(paper, as_old_draft=as_old_draft)}"
 
 
 def _digests(plan: Plan, attached: Sequence[Attachment]) -> Iterator[tuple[str, str]]:

@@ -8,12 +8,11 @@ from django.db.models import Q, QuerySet
 from documents import zipping
 from documents.facts import Paper
 from documents.finals import lines_of_draft
-from documents.finals.changes import plain
 from documents.papers import render
 from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.roster.models import Congress
 from evaluation.cycle.archive.filing.register import handed_out
-from evaluation.cycle.archive.models import OF_A_FINAL, FinalVersion, KeptCopy
+from evaluation.cycle.archive.models import FinalVersion
 from evaluation.cycle.archive.queries import is_sealed
 from evaluation.cycle.plan.from_above import plan_sent_down
 from evaluation.cycle.plan.models import Plan
@@ -48,26 +47,6 @@ def current_finals(plan: Plan) -> dict[str, FinalVersion]:
     return {final.key: final for final in finals.defer("draft_lines")}
 
 
-def standing_prints(plan: Plan) -> QuerySet[KeptCopy]:
-    """The drafts that were printed, and neither sent nor printed anew."""
-    return plan.copies_kept.filter(is_sent=False, is_replaced=False, is_form=False).exclude(OF_A_FINAL)
-
-
-def superseded_prints(plan: Plan) -> list[KeptCopy]:
-    """What was printed before its paper's final version, and from other facts. The job no longer compares these."""
-    finals = current_finals(plan)
-    printed = standing_prints(plan).filter(key__in=list(finals))
-    return [copy for copy in printed if _is_superseded(copy, finals[copy.key])]
-
-
-def _is_superseded(copy: KeptCopy, final: FinalVersion) -> bool:
-    if copy.at > final.uploaded_at:
-        return False
-    if copy.edition != final.edition or copy.key == "upward":  # its print tells of progress too
-        return bool(copy.outdated_digest)
-    return list(map(plain, copy.lines)) != list(map(plain, final.draft_lines))
-
-
 def stem_of(final: FinalVersion) -> str:
     """会议记录（定稿）, 会议记录（定稿2）. Short enough for a page number to survive in a bundle."""
     return f"{PurePath(final.draft_name).stem[:64]}（定稿{final.number if final.number > 1 else ''}）"
@@ -86,7 +65,6 @@ def lines_of_facts(entry: Entry) -> list[str]:
     return lines_of(entry.facts())
 
 
-def lines_of(facts: Paper, *, is_unsent: bool = False) -> list[str]:
+def lines_of(facts: Paper) -> list[str]:
     """In the standard wording and undated: a paper's date, a new template and progress are no change of facts."""
-    compared = facts.as_unsent() if is_unsent else facts.without_progress()
-    return list(lines_of_draft(render(replace(compared, made_on=None))))
+    return list(lines_of_draft(render(replace(facts.without_progress(), made_on=None))))

@@ -21,20 +21,31 @@ BEFORE_A_MEETING = SENT_AHEAD | {
     "sign_in_sheet",
     "ballot",
 }
-# no row shows that one of these existed: opinions heard on one day are no record of a forum or a visit
-ONLY_IF_PRINTED = frozenset(
+# Neither a step of the plan nor the count needs these. Lists fold them, and the archive makes one only on request.
+EXTRAS = frozenset(
     {
-        "report_collection",
+        "issuing_notice",
         "deferral",
         "invitation",
-        "agenda",
-        "host_script",
-        "decision_rules",
-        "news_brief",
-        "forum_record",
+        "reply_slip",
+        "leave_request",
+        "report_collection",
+        "opinion_form",
         "visit_record",
+        "forum_record",
+        "comment_outline",
+        "name_cards",
+        "name_plates",
+        "meeting_summary",
+        "news_brief",
+        "half_ballot",
+        "run_off_ballot",
+        "blank_result_sheet",
+        "rectify_notice",
     }
 )
+ONLY_IF_DOWNLOADED = EXTRAS | {"agenda", "host_script", "decision_rules"}  # no row shows that one of these was used
+GIVEN_BY_HAND = frozenset({"commendation", "appraisal_bulletin"})  # no step gives these out: the office says when
 OF_RECTIFICATION = frozenset(key for key, kind in KINDS.items() if kind.folder.outlasts_sealing)
 
 
@@ -59,13 +70,12 @@ def is_form(facts: Paper) -> bool:
 
 
 def may_have_been_used(entry: Entry) -> bool:
-    """Whether the archive makes this paper if no copy was kept. It makes only what copies out the records.
+    """Return whether the archive makes this paper although nobody asked for it. It makes what copies out the records.
 
-    What is addressed to somebody or used in the hall is there only as it was printed, issued or signed, unless its
-    use left a trace.
+    What is addressed to somebody or used in the hall is made only if its use left a trace.
     """
     match entry.kind:
-        case kind if kind in ONLY_IF_PRINTED:
+        case kind if kind in ONLY_IF_DOWNLOADED:
             return False
         case "duty_report":  # its original is filed instead
             return not (entry.assessment and original_of_record(entry.assessment))
@@ -78,8 +88,8 @@ def may_have_been_used(entry: Entry) -> bool:
             return bool(poll and poll.printed_paper)
     copies_records = KINDS[entry.kind].filed and not KINDS[entry.kind].letter
     is_blank = entry.kind == "step_table" and is_form(entry.facts())
-    # an answer to an objection is offered once it was given
-    return entry.kind == "objection_answer" or (copies_records and not is_blank)
+    # an answer to an objection is offered once it was given, and a commendation once it was decided
+    return entry.kind in {"objection_answer", "commendation"} or (copies_records and not is_blank)
 
 
 def had_feedback(about: Assessment) -> bool:

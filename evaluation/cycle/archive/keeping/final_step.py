@@ -39,8 +39,3 @@ class FinalPapers:
 def step_name(*facts: object) -> str:
     """Return a name that changes whenever one of these facts does."""
     return hashlib.sha256("|".join(map(str, facts)).encode()).hexdigest()[:16]
-
-
-def was_downloaded(copy: KeptCopy) -> bool:
-    """Return whether anybody can have the copy in hand."""
-    return copy.downloaded_at is not None

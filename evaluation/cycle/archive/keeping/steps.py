@@ -1,5 +1,6 @@
 """Finds the steps that make papers final. They are derived from the stored rows, so no action has to report one."""
 
+from collections import defaultdict
 from collections.abc import Iterator
 from datetime import datetime
 from functools import partial
@@ -13,7 +14,7 @@ from evaluation.cycle.archive.bundles.retention import destroyed_classes
 from evaluation.cycle.archive.catalogue import meetings_of
 from evaluation.cycle.archive.filing.finals import current_finals
 from evaluation.cycle.archive.filing.use import DELIVERED, holder_of, holder_of_paper
-from evaluation.cycle.archive.hooks import FINAL_OFFICE_PAPERS, FINAL_STEPS
+from evaluation.cycle.archive.hooks import FINAL_OFFICE_PAPERS
 from evaluation.cycle.archive.keeping.final_step import FinalStep, FinalSteps, step_name
 from evaluation.cycle.archive.models import Holder, KeptCopy
 from evaluation.cycle.archive.queries import further_ratings_of, off_the_ballot
@@ -22,11 +23,13 @@ from evaluation.cycle.meeting.count.joint import signed_count
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.rectification.matters.papers import letter_key
 from evaluation.cycle.result.grading.from_count import corrections_for
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import result_beside, results_of
 
 KeyedSteps = Iterator[tuple[str, FinalStep]]
+KIND_OF_KEY = {"bulletin": "result_bulletin", "matters": "matters_letter"}  # other keys begin with their kind
 
 
 def final_steps(holder: Holder) -> FinalSteps:
@@ -40,9 +43,7 @@ def _of_congress(congress: Congress) -> FinalSteps:
 
 def _of_plan(plan: Plan) -> FinalSteps:
     """Return the final steps of a plan's papers. They include those of its further ratings or second reports."""
-    steps = dict(_bulletins(plan))
-    for own_steps in FINAL_STEPS.values():
-        steps |= own_steps(plan)
+    steps = dict(_bulletins(plan)) | dict(_letters_to_units(plan))
     for source in (plan, *further_ratings_of(plan)):
         if holder_of(source) == plan:
             steps |= dict(_result_sheets(source))
@@ -56,12 +57,22 @@ def _of_plan(plan: Plan) -> FinalSteps:
 
 def _retention(key: str) -> str:
     kind = key.partition("-")[0]
-    return KINDS["result_bulletin" if kind == "bulletin" else kind].retention
+    return KINDS[KIND_OF_KEY.get(kind, kind)].retention
 
 
 def _bulletins(plan: Plan) -> KeyedSteps:
     for publication in plan.publications.all():
         yield publication.bulletin_key, FinalStep(step_name(publication.pk, publication.entered_at))
+
+
+def _letters_to_units(plan: Plan) -> KeyedSteps:
+    """Yield a step for each 交办函. Handing over other matters that day, or with another deadline, is a new step."""
+    handed: dict[str, list[object]] = defaultdict(list)
+    for number, unit, day, due_on in plan.matters.order_by("pk").values_list("pk", "unit", "handed_on", "due_on"):
+        if day:
+            handed[letter_key(unit, day)] += [number, due_on]
+    for key, facts in handed.items():
+        yield key, FinalStep(step_name(*facts))
 
 
 def _result_sheets(plan: Plan) -> KeyedSteps:

@@ -14,8 +14,9 @@ from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.errors import NotALetter
 from evaluation.cycle.archive.filing.finals import current_final, file_of
 from evaluation.cycle.archive.filing.register import handed_out
-from evaluation.cycle.archive.letters.issuing import dispatch_sheet, letter_of
-from evaluation.cycle.archive.models import Letter
+from evaluation.cycle.archive.filing.use import holder_of
+from evaluation.cycle.archive.letters.issuing import dispatch_sheet, final_copy, letter_of
+from evaluation.cycle.archive.models import KeptCopy, Letter
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry, ready_made
 from evaluation.work.suggestion.models import Suggestion
@@ -34,6 +35,28 @@ def find_paper(congress: Congress, plan: Plan | None, key: str) -> Entry | None:
     if plan and key == INDEX:
         return Entry(key, "archive_index", "", partial(archive_index, plan))
     return find(plan, key) if plan else _of_office(congress, key) or _about_suggestions(congress, key)
+
+
+def given_out_entry(congress: Congress, plan: Plan | None, key: str) -> Entry | None:
+    """Return the entry of a paper that was given out. It is read from the stored rows, and asks nothing of today."""
+    letter = letter_of(congress, plan, key)
+    if letter and letter.paper:
+        paper = letter.paper
+        return Entry(key, paper.kind, "", _no_facts, assessment=paper.assessment, meeting_code=paper.meeting_code)
+    copy = final_copy(plan or congress, key)
+    if copy is None and plan and holder_of(plan) != plan and "-" in key:  # the review holds the papers of its meetings
+        copy = final_copy(holder_of(plan), key)
+        return stored_entry(copy) if copy and copy.meeting_code else None
+    return stored_entry(copy) if copy else None
+
+
+def stored_entry(copy: KeptCopy) -> Entry:
+    """Return an entry that says whose paper this copy is. It has no facts."""
+    return Entry(copy.key, copy.kind, "", _no_facts, assessment=copy.assessment, meeting_code=copy.meeting_code)
+
+
+def _no_facts() -> Paper:
+    raise NotALetter
 
 
 def final_file(congress: Congress, key: str) -> tuple[str, bytes] | None:

@@ -6,14 +6,15 @@ from django.db.models import Q, QuerySet
 
 from evaluation.cycle.archive.filing.use import holder_of, tells_results
 from evaluation.cycle.archive.models import OF_A_FINAL, Bundle, KeptCopy, UpwardReport
+from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.result.models import Result
 
 
-def has_left_office(plan: Plan, results: QuerySet[Result], since: datetime) -> bool:
+def has_left_office(meeting: Meeting, results: QuerySet[Result], since: datetime) -> bool:
     """Sealed, reported upward, issued with a number, or signed as a final version."""
-    plans = _plans_of(plan)
-    copies = _copies_about(plan, results, since).filter(Q(is_sent=True, final_step="") | OF_A_FINAL)
+    plans = _plans_of(meeting.plan)
+    copies = _copies_about(meeting, results, since).filter(Q(is_sent=True, final_step="") | OF_A_FINAL)
     return (
         Bundle.objects.filter(plan__in=plans, sealed_at__gt=since).exists()
         or UpwardReport.objects.filter(plan__in=plans, at__gt=since).exists()
@@ -21,9 +22,9 @@ def has_left_office(plan: Plan, results: QuerySet[Result], since: datetime) -> b
     )
 
 
-def downloaded_titles(plan: Plan, results: QuerySet[Result], since: datetime) -> list[str]:
+def downloaded_titles(meeting: Meeting, results: QuerySet[Result], since: datetime) -> list[str]:
     """Return the titles of the copies that the office has taken away with these results."""
-    copies = _copies_about(plan, results, since).exclude(downloaded_at=None)
+    copies = _copies_about(meeting, results, since).exclude(downloaded_at=None)
     return list(dict.fromkeys(title for kind, title in copies.values_list("kind", "title") if tells_results(kind)))
 
 
@@ -31,6 +32,8 @@ def _plans_of(plan: Plan) -> set[int]:
     return {plan.pk, holder_of(plan).pk, plan.part_of_id or plan.pk}
 
 
-def _copies_about(plan: Plan, results: QuerySet[Result], since: datetime) -> QuerySet[KeptCopy]:
+def _copies_about(meeting: Meeting, results: QuerySet[Result], since: datetime) -> QuerySet[KeptCopy]:
+    """Return the copies made since then that can have these results. Those of another meeting cannot."""
     about = Q(assessment=None) | Q(assessment__in=results.values("assessment"))
-    return KeptCopy.objects.filter(about, plan__in=_plans_of(plan), at__gt=since)
+    held_at = Q(meeting_code__in=("", meeting.code)) | Q(meeting_code__in=meeting.additions.values("code"))
+    return KeptCopy.objects.filter(about, held_at, plan__in=_plans_of(meeting.plan), at__gt=since)

@@ -20,6 +20,7 @@ from evaluation.cycle.archive.models import KeptCopy, Paper
 from evaluation.cycle.archive.queries import is_sealed
 from evaluation.cycle.archive.transitions import TYPE_SECTIONS
 from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.rectification.models import PublicMatter
 from evaluation.cycle.rectification.queries import unresolved
 from evaluation.cycle.result.models import Objection, Result, StepRecord
 
@@ -40,8 +41,9 @@ def ask_for_comparison(by: Membership, action: str, targets: Sequence[Model], **
         plans = Plan.objects.filter(pk__in=numbers - {0})
     kept = Exists(KeptCopy.objects.filter(plan=OuterRef("pk"))) | Exists(Paper.objects.filter(plan=OuterRef("pk")))
     rated = Exists(Result.objects.filter(assessment__plan=OuterRef("pk")))  # its papers may have become final
+    handed_over = Exists(PublicMatter.objects.filter(plan=OuterRef("pk"), handed_on__isnull=False))
     only = next(iter(deputies)) if len(deputies) == len(targets) == 1 else 0
-    for number, congress in plans.filter(kept | rated).values_list("pk", "congress"):
+    for number, congress in plans.filter(kept | rated | handed_over).values_list("pk", "congress"):
         _enqueue(number, congress, only)
     for about in deputies.values() if action in ITEM_MENDED else ():
         _supplement(about)

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any, cast
 
 from django.db import DEFAULT_DB_ALIAS, connection, transaction
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from documents.finals import check, lines_of_draft
@@ -23,10 +23,12 @@ from evaluation.cycle.archive.comparing.editions import edition
 from evaluation.cycle.archive.comparing.outdated import OPEN, watched
 from evaluation.cycle.archive.comparing.uploads import CERTIFIED
 from evaluation.cycle.archive.errors import NotALetter
+from evaluation.cycle.archive.filing.downloads import ONLY_DOWNLOADED
 from evaluation.cycle.archive.filing.finals import lines_of_facts
 from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.filing.use import had_feedback
 from evaluation.cycle.archive.hooks import FINAL_OFFICE_PAPERS
+from evaluation.cycle.archive.keeping.steps import final_steps
 from evaluation.cycle.archive.letters.outgoing import find_paper
 from evaluation.cycle.archive.models import (
     Bundle,
@@ -64,7 +66,8 @@ def after_upgrade(*, using: str, **_signal: Any) -> None:
 
 def follow_release() -> None:
     # A plan without the rule `hands_over_letters` is from a release that did not record handovers.
-    earlier = watched().filter(kind="feedback_letter", plan__state=PlanState.RUNNING).exclude(edition=edition())
+    earlier = (watched() | _unsigned_downloads()).filter(kind="feedback_letter", plan__state=PlanState.RUNNING)
+    earlier = earlier.exclude(edition=edition())
     earlier = earlier.exclude(plan__parameters__has_key="hands_over_letters")
     for copy in earlier.filter(assessment__result__notified_at__isnull=False, assessment__result__handovers=None):
         _note_handover(copy)
@@ -72,7 +75,7 @@ def follow_release() -> None:
     for final in finals.exclude(edition=edition()).select_related("congress", "plan"):
         _follow_final(final)
     kinds = list(FINAL_OFFICE_PAPERS)
-    for letter in Letter.objects.filter(listed__isnull=True, withdrawn_because="", paper__kind__in=kinds):
+    for letter in Letter.objects.filter(plan=None, listed__isnull=True, withdrawn_because="", paper__kind__in=kinds):
         _note_rows(letter)
     compared = Q(plan__state__in=OPEN) | Q(plan=None, paper__kind__in=kinds)
     letters = Letter.objects.filter(compared, withdrawn_because="", paper__isnull=False, paper__copies=None)
@@ -93,8 +96,22 @@ def follow_release() -> None:
             seal_further_ratings(bundle, system_membership(bundle.plan.congress))
     holders: list[Holder] = [*Plan.objects.filter(state__in=OUT).select_related("congress"), *Congress.objects.all()]
     for holder in holders:
+        _reword_final_downloads(holder)
         keep_final_papers(holder)
     compare_copies(watched().exclude(edition=edition()))  # the copies just taken from a bundle
+
+
+def _unsigned_downloads() -> QuerySet[KeptCopy]:
+    finals = FinalVersion.objects.filter(plan=OuterRef("plan"), key=OuterRef("key"), withdrawn_because="")
+    return KeptCopy.objects.filter(ONLY_DOWNLOADED, ~Exists(finals), plan__state__in=OPEN, is_replaced=False)
+
+
+def _reword_final_downloads(holder: Holder) -> None:
+    """Let a download become the final copy, if a release that kept none found it up to date."""
+    downloads = _unsigned_downloads().filter(plan=plan_of_holder(holder)).exclude(edition=edition())
+    keys = set(downloads.values_list("key", flat=True))
+    for key in keys.intersection(final_steps(holder)) if keys else ():
+        compare_copies(downloads.filter(key=key))
 
 
 @transaction.atomic

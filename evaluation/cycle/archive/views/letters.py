@@ -46,7 +46,7 @@ from evaluation.cycle.archive.letters.issuing import (
     sheet_name,
     stale_record,
 )
-from evaluation.cycle.archive.letters.outgoing import SHEET, WITHOUT_PLAN, find_letter
+from evaluation.cycle.archive.letters.outgoing import SHEET, WITHOUT_PLAN, find_letter, given_out_entry
 from evaluation.cycle.archive.models import KeptCopy, Letter, LetterNumber, Paper, UpwardReport
 from evaluation.cycle.archive.papers.addressee import addressee_of
 from evaluation.cycle.archive.readers import check_issuing
@@ -67,6 +67,7 @@ class Draft(NamedTuple):
     plan: Plan | None
     entry: Entry
     letter: Letter
+    has_facts: bool  # False for an issued letter whose subject the records no longer give
 
     @property
     def form(self) -> Form:
@@ -119,16 +120,17 @@ def _draft(request: MemberRequest, code: str, key: str, transition: Transition[C
     plan = None if code in WITHOUT_PLAN else holder_of_paper(plan_of(by, code), key)
     code = plan.code if plan else code
     transition.check(by, by.congress)
-    entry = find_letter(by.congress, plan, key)
+    present, stored = find_letter(by.congress, plan, key), letter_of(by.congress, plan, key)
+    entry = present or (given_out_entry(by.congress, plan, key) if stored and stored.number else None)
     if entry is None or (plan and plan.state not in OUT):
         raise Http404
     check_issuing(by, plan, entry)
     usual = {"drafted_by": by.user.name, "drafted_on": today, "printed_on": today}
     usual["copied_to"] = "" if KINDS[entry.kind].form == Form.ANNOUNCEMENT else by.congress.copied_to
-    begun = letter_of(by.congress, plan, key) or Letter(congress=by.congress, plan=plan, key=key, **usual)
+    begun = stored or Letter(congress=by.congress, plan=plan, key=key, **usual)
     if not begun.pk and (replaced := replaced_by(begun)):  # whoever got the first letter must get its correction
         begun.copied_to = replaced.copied_to
-    return Draft(code, plan, entry, begun)
+    return Draft(code, plan, entry, begun, has_facts=present is not None)
 
 
 def _outdated_copies(draft: Draft) -> list[KeptCopy]:
@@ -231,7 +233,7 @@ def withdraw_letter(request: MemberRequest, code: str, key: str) -> HttpResponse
 def _answer(
     request: MemberRequest, do: Callable[..., None], form: LetterForm | WithdrawalForm, draft: Draft, message: str
 ) -> HttpResponse:
-    again = redirect("letter", draft.code, draft.entry.key)
+    again = redirect("letter", draft.code, draft.entry.key) if draft.has_facts else redirect("letters")
     return answer(request, do, form, template="archive/letter.html", facts=draft.page, message=message, then=again)
 
 

@@ -10,7 +10,7 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.archive.actions.final_copies import keep_final_papers
 from evaluation.cycle.archive.filing.use import holder_of_paper
 from evaluation.cycle.archive.letters.issuing import hand_out
-from evaluation.cycle.archive.letters.outgoing import find_paper
+from evaluation.cycle.archive.letters.outgoing import find_paper, given_out_entry
 from evaluation.cycle.result.letters import key_of_letter
 from evaluation.cycle.result.queries import own_told
 
@@ -23,9 +23,9 @@ def own_letter(request: MemberRequest, code: str, number: int) -> HttpResponse:
         raise Http404
     key = key_of_letter(code, number)
     plan = holder_of_paper(result.assessment.plan, key)
-    entry = find_paper(plan.congress, plan, key)
+    keep_final_papers(plan, [key])
+    entry = given_out_entry(plan.congress, plan, key) or find_paper(plan.congress, plan, key)
     if entry is None:
         raise Http404
-    keep_final_papers(plan, [key])
     record, _drafts = hand_out(plan.congress, plan, entry)
     return download(record.data, record.name, media_type(record.name))

@@ -26,10 +26,11 @@ from evaluation.cycle.archive.actions.seal_bundle import ask_for_kit
 from evaluation.cycle.archive.catalogue import deputies_of, of_deputy, of_meeting, of_plan
 from evaluation.cycle.archive.comparing.outdated import outdated_among
 from evaluation.cycle.archive.comparing.uploads import is_doubtful
+from evaluation.cycle.archive.filing.downloads import ONLY_DOWNLOADED
 from evaluation.cycle.archive.filing.finals import current_finals
-from evaluation.cycle.archive.filing.use import holder_of, holder_of_paper
+from evaluation.cycle.archive.filing.use import EXTRAS, holder_of, holder_of_paper
 from evaluation.cycle.archive.letters.issuing import Draft, Record, draft_of, hand_out, original_report, scheme_of
-from evaluation.cycle.archive.letters.outgoing import INDEX, SHEET, WITHOUT_PLAN, find_paper
+from evaluation.cycle.archive.letters.outgoing import INDEX, SHEET, WITHOUT_PLAN, find_paper, given_out_entry
 from evaluation.cycle.archive.models import OF_A_FINAL, FinalVersion, KeptCopy, Kit, Letter, LetterNumber
 from evaluation.cycle.archive.papers import private_grades
 from evaluation.cycle.archive.queries import last_job
@@ -63,13 +64,22 @@ def readable_copies(by: Membership, copies: Iterable[KeptCopy]) -> list[KeptCopy
     return [copy for copy in copies if may_read_copy(by, copy)]
 
 
-def _copies(by: Membership, plan: Plan, **about: Any) -> dict[str, object]:
-    """What left the office of the papers on one page, and which of it is outdated."""
-    standing = plan.copies_kept.filter(is_replaced=False, **about).select_related("paper", "assessment").defer("lines")
-    standing = standing.annotate(is_listed=Q(is_form=False) & ~OF_A_FINAL)
-    outdated = outdated_among(plan, **about) if standing else []
-    listed = (copy for copy in standing if copy.is_listed)
-    return {"copies": readable_copies(by, listed), "outdated": readable_copies(by, outdated)}
+def _copies(by: Membership, plan: Plan, *, of_the_year: bool = False, **about: Any) -> dict[str, object]:
+    """Return the kept copies and the last downloads of the papers on one page, and which copies are outdated.
+
+    `of_the_year`: the page lists no paper of a meeting, but names those that are outdated.
+    """
+    kept = plan.copies_kept.filter(Q(is_replaced=False) | ONLY_DOWNLOADED, **about).select_related(
+        "paper", "assessment"
+    )
+    kept = kept.annotate(is_listed=Q(is_form=False) & ~OF_A_FINAL, is_download=ONLY_DOWNLOADED).defer("lines")
+    outdated = outdated_among(plan, **about) if kept else []
+    latest = {copy.key: copy for copy in kept if copy.is_listed and not (of_the_year and copy.meeting_code)}
+    return {
+        "copies": readable_copies(by, (copy for copy in latest.values() if not copy.is_download)),
+        "downloads": readable_copies(by, (copy for copy in latest.values() if copy.is_download)),
+        "outdated": readable_copies(by, outdated),
+    }
 
 
 @require_safe
@@ -93,7 +103,7 @@ def list_papers(request: MemberRequest, code: str) -> HttpResponse:
         deputies = deputies.filter(group=by.group).exclude(mandate__deputy_id=by.deputy_id or 0)
     facts = _facts(by, plan, [entry for entry in of_plan(plan) if may_read(by, plan, entry)])
     facts |= {"is_withheld": by.role == Role.ORGANISER and is_evaluated_in(by, plan)}
-    facts |= {"meetings": meetings, **_copies(by, plan, assessment=None, meeting_code="")}
+    facts |= {"meetings": meetings, **_copies(by, plan, of_the_year=True, assessment=None)}
     table = DeputiesTable(deputies, exclude=() if plan.is_about_deputies else ("group",))
     return render_list(request, table, "archive/list_papers.html", facts, excel=False)
 
@@ -111,6 +121,11 @@ class PaperRow(NamedTuple):
     doubtful: bool
     is_original: bool  # the office's own scheme, or the deputy's own file
 
+    @property
+    def is_folded(self) -> bool:
+        """Return whether neither a step nor the count needs the paper, and the office has not made it its own."""
+        return self.paper.kind in EXTRAS and not (self.number or self.final)
+
 
 def _facts(by: Membership, plan: Plan, entries: Iterable[Entry]) -> dict[str, object]:
     issued = Letter.objects.filter(plan=plan, number__isnull=False, withdrawn_because="").select_related("number")
@@ -126,11 +141,12 @@ def _facts(by: Membership, plan: Plan, entries: Iterable[Entry]) -> dict[str, ob
         rows.append(
             PaperRow(entry, numbers.get(entry.key), issues and KINDS[entry.kind].letter, final, doubtful, original)
         )
-    by_folder = groupby(rows, key=lambda row: row.paper.folder)
+    by_folder = groupby((row for row in rows if not row.is_folded), key=lambda row: row.paper.folder)
     folders = [(folder.name_for(plan.subjects), list(inside)) for folder, inside in by_folder]
     return {
         "plan": plan,
         "folders": folders,
+        "extras": [row for row in rows if row.is_folded],
         "pdf": can_make_pdf(),
         "uploads": uploads,
         "writes": issues,
@@ -142,19 +158,22 @@ def _facts(by: Membership, plan: Plan, entries: Iterable[Entry]) -> dict[str, ob
 def paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
     """One paper: its final version or kept copy if it has one. `?as=draft`: from the present facts, to be edited.
 
-    What the office downloads otherwise is kept as printed; a leader only reads it.
+    A paper that was given out opens whatever has become of its facts. The office's download of another is noted.
     `?as=pdf`: through LibreOffice, which is never given an upload. Raises LibreOfficeMissing where it is missing.
     """
     by, wanted = request.membership, request.GET.get("as")
     plan = None if code in WITHOUT_PLAN and by.role == Role.ORGANISER else holder_of_paper(plan_of(by, code), key)
-    entry = find_paper(by.congress, plan, key)
+    given_out = None
+    if wanted != "draft":
+        keep_final_papers(plan or by.congress, [key])
+        given_out = given_out_entry(by.congress, plan, key)
+    entry = given_out or find_paper(by.congress, plan, key)
     if entry is None or not check_reading(by, plan, entry):
         raise Http404
     drafts: list[Draft] = []
     if wanted == "draft":
         record = scheme_of(plan, entry) or Record(*draft_of(by.congress, plan, entry))
     else:
-        keep_final_papers(plan or by.congress, [key])
         record, drafts = hand_out(by.congress, plan, entry)
     name, data, uploaded, copy = record
     response = download(data, name, media_type(name)) if uploaded else send_word(data, name, pdf=wanted == "pdf")

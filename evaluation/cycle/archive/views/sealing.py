@@ -21,7 +21,7 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.archive.actions import destroying, supplements
 from evaluation.cycle.archive.actions import seal_bundle as seal_bundle_actions
 from evaluation.cycle.archive.actions.wording import choose_addressee
-from evaluation.cycle.archive.comparing.outdated import outdated_among, perhaps_unused
+from evaluation.cycle.archive.comparing.outdated import outdated_among
 from evaluation.cycle.archive.comparing.uploads import checks_of, doubtful_finals
 from evaluation.cycle.archive.filing.finals import current_final
 from evaluation.cycle.archive.forms.archive import CorrectionForm, DestructionForm, SealForm
@@ -35,7 +35,7 @@ from evaluation.cycle.archive.papers.addressee import addressee_of
 from evaluation.cycle.archive.papers.joined import meetings_apart, unsealed_meetings
 from evaluation.cycle.archive.queries import bundles_visible_to
 from evaluation.cycle.archive.transitions import ASK_TO_SEAL, CORRECT, CORRECT_REPORT, DESTROY, REPORT
-from evaluation.cycle.archive.unfinished import unfinished, without_letter, without_record, without_report
+from evaluation.cycle.archive.unfinished import unfinished, without_letter, without_report
 from evaluation.cycle.archive.views.papers import readable_copies
 from evaluation.cycle.archive.views.reading import archive_facts, plan_of
 from evaluation.cycle.opinion.queries import read_by
@@ -58,9 +58,7 @@ def seal_bundle(request: MemberRequest, code: str) -> HttpResponse:
     plan = plan_of(request, code)
     check_form(request, ASK_TO_SEAL, plan)
     left, outdated = unfinished(plan, reader=request.membership), outdated_among(plan, afresh=True)
-    # a print is sealed beside the present text; what was signed or sent stays the record
     unanswered = any((copy.is_final or copy.is_sent) and not copy.is_accepted for copy in outdated)
-    unanswered |= perhaps_unused().filter(plan=plan).exists()
     listed = {copy.key for copy in outdated}
     return answer(
         request,
@@ -72,7 +70,6 @@ def seal_bundle(request: MemberRequest, code: str) -> HttpResponse:
             "left": left,
             "unsealed_meetings": unsealed_meetings(plan),
             "without_letter": [] if left.first else without_letter(plan),
-            "without_record": [] if left.first else without_record(plan),
             "without_report": [] if left.first else without_report(plan),
             "doubtful": [final for final in doubtful_finals(plan) if final.key not in listed or checks_of(final)],
             "outdated": readable_copies(request.membership, outdated),

@@ -26,7 +26,6 @@ from evaluation.cycle.meeting.models import AgendaItem, HostWords, Meeting, Rema
 from evaluation.cycle.meeting.queries import agenda_of, attendance_of, open_step, poll_of, speaking_item, steps_for
 from evaluation.cycle.meeting.run_sheet.checks import unmet
 from evaluation.cycle.meeting.run_sheet.run_offs import is_led_within
-from evaluation.cycle.meeting.signals import about_to_begin
 from evaluation.cycle.meeting.states import ClockState, MeetingState, RemarkKind
 from evaluation.cycle.meeting.steps import Step
 from evaluation.cycle.meeting.transitions import (
@@ -182,7 +181,6 @@ def _record_step(meeting: Meeting, key: str, by: Membership, facts: Mapping[str,
 
 def _begin(meeting: Meeting) -> None:
     """Papers are dated by the day on which the meeting was held, also where it was planned for another."""
-    about_to_begin.send(Meeting, meeting=meeting)
     now = timezone.now()
     if timezone.localdate(meeting.starts_at) != timezone.localdate(now):
         meeting.starts_at = now

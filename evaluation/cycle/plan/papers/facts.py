@@ -21,7 +21,7 @@ from documents.statements.ballot import BallotForm
 from documents.statements.decisions import projects_called
 from documents.vocabulary import DECISION, DEPUTY, word_for
 from evaluation.base.core.pages.per_page import once_per_page
-from evaluation.base.roster.models import DeputyGroup, Membership
+from evaluation.base.roster.models import Congress, DeputyGroup, Membership
 from evaluation.base.roster.office import facts_of_office, presidium_of, staff_office_of
 from evaluation.base.roster.office import level_word as word_of_level
 from evaluation.base.roster.states import Level, Role
@@ -130,8 +130,12 @@ def ballot_facts(rules: Rules) -> dict[str, Any]:
 
 
 def level_word(level: str, plan: Plan) -> str:
+    return level_word_at(level, plan.congress)
+
+
+def level_word_at(level: str, congress: Congress) -> str:
     """Above the towns, their deputies are those of 乡 and 镇 alike."""
-    return "乡镇" if level == Level.TOWN != plan.congress.level else word_of_level(level, plan.congress)
+    return "乡镇" if level == Level.TOWN != congress.level else word_of_level(level, congress)
 
 
 def period_words(rules: Rules, year: int, subjects: str = DEPUTY) -> str:

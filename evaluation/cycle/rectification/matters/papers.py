@@ -15,6 +15,11 @@ from evaluation.cycle.plan.papers.registry import Entry
 from evaluation.cycle.rectification.matters.queries import Matter
 
 
+def letter_key(unit: str, day: date) -> str:
+    """Return the key of the letter with which this unit was given matters on this day."""
+    return "matters-U" + sha256(f"{unit}:{day}".encode()).hexdigest()[:10].upper()
+
+
 def letters_about(plan: Plan, matters: Sequence[Matter]) -> Iterator[Entry]:
     """Yield a letter for each unit and each day on which it was given some of these matters."""
     batches: dict[tuple[date, str], list[Matter]] = defaultdict(list)
@@ -23,10 +28,9 @@ def letters_about(plan: Plan, matters: Sequence[Matter]) -> Iterator[Entry]:
             batches[matter.row.handed_on, matter.row.unit].append(matter)
     letters_to = Counter(unit for _day, unit in batches)
     for (day, unit), listed in sorted(batches.items()):
-        key = "matters-U" + sha256(f"{unit}:{day}".encode()).hexdigest()[:10].upper()
         about = f"{unit}，{day_words(day)}" if letters_to[unit] > 1 else unit
         make = partial(_letter, plan, unit, day, listed)
-        yield Entry(key, "matters_letter", about, make, occasion=day_words(day))
+        yield Entry(letter_key(unit, day), "matters_letter", about, make, occasion=day_words(day))
 
 
 def _letter(plan: Plan, unit: str, day: date, matters: Sequence[Matter]) -> MattersLetter:

@@ -196,7 +196,7 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
         base = base_of(results)
     poll, joint = poll_of(meeting), joint_boxes(meeting)
     own_box = "本会场" if joint else ""  # the totals are of all boxes; printing, signers and checksum are of this one
-    counted_at = poll.events.latest("pk").at if poll and meeting.adds_to_id else first.made_at
+    counted_at = poll.events.get(action="certify_poll").at if poll and meeting.adds_to_id else first.made_at
     at = timezone.localtime(first.tally.recorded_at if first.tally else counted_at)
     moved = 0 if first.tally else paper_moved([first])[first.assessment_id]
     sheet = ResultSheet(

@@ -43,7 +43,6 @@ from evaluation.cycle.meeting.recorded import (
     title_for,
 )
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
-from evaluation.cycle.meeting.signals import about_to_begin, held_on_another_day
 from evaluation.cycle.meeting.states import MeetingState, Presence
 from evaluation.cycle.plan.actions.assessments import defer_assessment, set_delivery
 from evaluation.cycle.plan.actions.choosing import report_in_year
@@ -99,7 +98,6 @@ def record_tally(*, meeting: Meeting, sheet: SignedSheet, by: Membership, fault:
     """
     check_recordable(meeting)
     _check_sheet(meeting, sheet, by)
-    about_to_begin.send(Meeting, meeting=meeting)
     poll = poll_of(meeting)
     if poll is not None and poll.state != State.VOID:
         take_back_vote(meeting, poll, reason=HAND_COUNT, by=by)
@@ -240,7 +238,7 @@ def _last_opened(poll: Poll | None) -> str:
 
 
 def _store_tally(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: object) -> RecordedTally:
-    texts, former_day = ("title", "place", *DETAIL_NAMES), timezone.localdate(meeting.starts_at)
+    texts = ("title", "place", *DETAIL_NAMES)
     hand_on_particulars(meeting, {name: getattr(sheet, name) for name in (*texts, "starts_at")})
     for name in texts:
         setattr(meeting, name, getattr(sheet, name))
@@ -250,8 +248,6 @@ def _store_tally(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: 
     # the meeting is over, so nothing needs reprinting
     meeting.changes.filter(settled_at=None).update(settled_at=timezone.now())
     _set_agenda(meeting, sheet, by)
-    if former_day != sheet.held_on:
-        held_on_another_day.send(Meeting, meeting=meeting, former=former_day)
     tally = RecordedTally.objects.create(
         meeting=meeting,
         **{name: getattr(sheet.totals, name) for name in ("due", "present", "issued", "returned", "invalid")},

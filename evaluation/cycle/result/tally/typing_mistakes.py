@@ -55,8 +55,8 @@ def was_given_out(entry: RecordedTally, changed: Collection[str] | None = None) 
     results, since = _affected_results(entry, changed), _typed_at(entry, changed)
     if changed != set() and _reached_somebody(results, since):
         return True
-    plan = (entry.meeting.adds_to or entry.meeting).plan
-    return any(is_given_out(plan, results, since) for is_given_out in GIVEN_OUT.values())
+    meeting = entry.meeting.adds_to or entry.meeting
+    return any(is_given_out(meeting, results, since) for is_given_out in GIVEN_OUT.values())
 
 
 def downloads_in_doubt(entry: RecordedTally, changed: Collection[str] | None = None) -> list[str]:
@@ -64,8 +64,8 @@ def downloads_in_doubt(entry: RecordedTally, changed: Collection[str] | None = N
     if fault_of(Fault.TYPING, entry, changed) != Fault.TYPING:
         return []
     results, since = _affected_results(entry, changed), _typed_at(entry, changed)
-    plan = (entry.meeting.adds_to or entry.meeting).plan
-    return [title for downloaded in DOWNLOADED.values() for title in downloaded(plan, results, since)]
+    meeting = entry.meeting.adds_to or entry.meeting
+    return [title for downloaded in DOWNLOADED.values() for title in downloaded(meeting, results, since)]
 
 
 def _affected_results(entry: RecordedTally, changed: Collection[str] | None) -> QuerySet[Result]:

@@ -42,17 +42,22 @@ def commended(commendation: Commendation) -> list[Mandate]:
     return list(as_listed(commendation.congress, list(mandates), lambda mandate: mandate.deputy.name))
 
 
+def key_without_plan(commendation: Commendation) -> str:
+    """Return the key of the list's paper among those of the office."""
+    return f"{PAPER_KEY}-{commendation.year}-{commendation.term.number if commendation.term else 0}"
+
+
 def bulletin_key(appraisal: Appraisal) -> str:
     return f"appraisal_bulletin-{appraisal.code}"
 
 
 def issued_letters(commendation: Commendation) -> QuerySet[Letter]:
-    """Return the issued papers that name this list: the plan's, and the appraisal's bulletin."""
+    """Return the issued papers that name this list: the commendation, and the appraisal's bulletin."""
     same_year = {"year": commendation.year, "term": commendation.term_id}
     appraisals = Appraisal.objects.filter(congress=commendation.congress_id, **same_year)
-    bulletins = Q(plan=None, key__in=[bulletin_key(appraisal) for appraisal in appraisals])
+    of_office = Q(plan=None, key__in=[key_without_plan(commendation), *map(bulletin_key, appraisals)])
     of_plan = Q(key=PAPER_KEY, plan__year=commendation.year, plan__term=commendation.term_id)
-    issued = Letter.objects.filter(bulletins | of_plan, congress=commendation.congress_id, withdrawn_because="")
+    issued = Letter.objects.filter(of_office | of_plan, congress=commendation.congress_id, withdrawn_because="")
     return issued.exclude(number=None)
 
 

@@ -17,10 +17,12 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.outcomes.appraisal.commending import actions
 from evaluation.outcomes.appraisal.commending.candidates import Candidates
 from evaluation.outcomes.appraisal.commending.forms import CommendationForm
-from evaluation.outcomes.appraisal.commending.papers import choice_of
+from evaluation.outcomes.appraisal.commending.papers import choice_in, plan_with_notice
 from evaluation.outcomes.appraisal.commending.queries import (
+    PAPER_KEY,
     commendation_address,
     issued_letters,
+    key_without_plan,
     plan_of_year,
     usual_meeting,
 )
@@ -36,6 +38,15 @@ def _term_asked(request: MemberRequest, year: int) -> Term | None:
     if asked == "0":
         return None
     return next((term for term in terms if str(term.number) == asked), next(iter(terms), None))
+
+
+def _paper_of(commendation: Commendation | None) -> dict[str, object]:
+    """Return the saved choice, with the plan and the key under which its paper is found."""
+    choice = choice_in(commendation) if commendation else None
+    if commendation is None or choice is None:
+        return {"choice": None}
+    plan = plan_with_notice(commendation)
+    return {"choice": choice, "of_plan": plan, "paper_key": PAPER_KEY if plan else key_without_plan(commendation)}
 
 
 @require_http_methods(["GET", "POST"])
@@ -75,7 +86,7 @@ def commend(request: MemberRequest, year: int) -> HttpResponse:
             "page": page,
             "ticked": {int(key) for key in form["mandate"].value() or () if str(key).isdecimal()},
             "plan": plan,
-            "choice": choice_of(plan) if plan else None,
+            **_paper_of(stored),
             "issued": issued_letters(stored).last() if stored else None,
             "outdated": stored.corrected_letters.filter(withdrawn_because="").select_related("plan") if stored else (),
         },

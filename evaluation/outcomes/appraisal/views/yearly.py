@@ -14,7 +14,7 @@ from documents.facts import KINDS
 from documents.forms.answering import posted
 from documents.forms.stale_pages import saving
 from documents.speaking import term_in_words
-from evaluation.base.core.papers import send_office_paper, send_paper
+from evaluation.base.core.papers import send_fixed_paper, send_office_paper, send_paper
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.transitions import allowed
 from evaluation.base.core.views import answer, only_for, only_who_may, year_asked
@@ -136,8 +136,13 @@ def appraisal(request: MemberRequest, code: str) -> HttpResponse:
 @require_safe
 @only_for(*READERS)
 def appraisal_paper(request: MemberRequest, code: str, kind: str) -> HttpResponse:
-    """While the appraisal is open again, a final version of its former result is not handed out."""
+    """While the appraisal is open again, a final version of its former table is not handed out.
+
+    A bulletin that went out still is.
+    """
     asked = _appraisal(request, code)
+    if kind == "appraisal_bulletin" and (fixed := send_fixed_paper(request, asked.congress, f"{kind}-{code}")):
+        return fixed
     if kind not in result_papers.kinds_of(asked):
         raise Http404
     paper = result_papers.MAKERS[kind](asked)

@@ -17,7 +17,7 @@ from documents.forms.answering import posted
 from evaluation.base.core.forms.recording import DAY, add_recording_fields
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.pages.action_page import ActionPage, own_congress
-from evaluation.base.core.papers import send_office_paper
+from evaluation.base.core.papers import send_fixed_paper, send_office_paper
 from evaluation.base.core.recording import recording
 from evaluation.base.core.tables import looked_for, render_list
 from evaluation.base.core.undoing.reversals import fixed_page
@@ -33,7 +33,7 @@ from evaluation.outcomes.succession.flags import flags_of
 from evaluation.outcomes.succession.forms import CorrectStepForm, GroundsForm, OpenCaseForm, StepForm
 from evaluation.outcomes.succession.grounds import Grounds
 from evaluation.outcomes.succession.models import ExitCase, ExitStep
-from evaluation.outcomes.succession.papers import papers_of
+from evaluation.outcomes.succession.papers import GIVEN_OUT, papers_of
 from evaluation.outcomes.succession.presenters.exits import MOVES, CasePage, flagged, result_talks
 from evaluation.outcomes.succession.queries import READERS, of_others, steps_visible_to, visible_to
 from evaluation.outcomes.succession.states import ENDING, ExitState
@@ -121,9 +121,12 @@ def exit_case(request: MemberRequest, code: str) -> HttpResponse:
 @require_safe
 def exit_paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
     case = _case(request, code)
+    reference = code + "-post" * (key == "post")
+    if key in GIVEN_OUT and (fixed := send_fixed_paper(request, case.congress, f"{GIVEN_OUT[key]}-{reference}")):
+        return fixed
     if (paper := papers_of(case).get(key)) is None:
         raise Http404
-    return send_office_paper(request, case.congress, paper, code + "-post" * (key == "post"))
+    return send_office_paper(request, case.congress, paper, reference)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

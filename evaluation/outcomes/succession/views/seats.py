@@ -1,5 +1,6 @@
 """Pages of the change of term and of by-elections."""
 
+import re
 from datetime import date
 from functools import partial
 
@@ -15,7 +16,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from documents.forms.answering import posted
 from evaluation.base.core.lists.long_exports import leave_to_worker
 from evaluation.base.core.pages.action_page import ActionPage
-from evaluation.base.core.papers import send_office_paper
+from evaluation.base.core.papers import send_fixed_paper, send_office_paper
 from evaluation.base.core.tables import rows_as_excel, wants_excel
 from evaluation.base.core.undoing.reversals import fixed_page
 from evaluation.base.core.views import answer, only_who_may
@@ -28,7 +29,7 @@ from evaluation.base.roster.seats.terms import term_before, term_on
 from evaluation.outcomes.succession import queries, transitions
 from evaluation.outcomes.succession.actions import seats
 from evaluation.outcomes.succession.forms import ByElectionForm, ChangeTermForm, PeriodForm, TeamsForm
-from evaluation.outcomes.succession.listing import issued_notices, notices_between
+from evaluation.outcomes.succession.listing import issued_notices, notices_between, period_of
 from evaluation.outcomes.succession.presenters.checklist import Checklist
 from evaluation.outcomes.succession.staffing import teams_of
 
@@ -110,9 +111,13 @@ def mandates_notice(request: MemberRequest) -> HttpResponse:
     term = term_on(by.congress_id, today)
     proposed = {"first": request.GET.get("first") or (term.started_on if term else today), "last": today}
     form = PeriodForm(request.GET if "last" in request.GET else proposed)
+    asked = request.GET.get("paper", "")
+    if form.is_valid() and re.fullmatch(r"notice(-[0-9]+)?", asked):
+        key = f"termination_notice-{period_of(**form.cleaned_data)}{asked.removeprefix('notice')}"
+        if issued := send_fixed_paper(request, by.congress, key):
+            return issued
     notices = notices_between(by.congress, **form.cleaned_data, cases=queries.visible_to(by)) if form.is_valid() else []
     shown = [(each, each.changes.notice()) for each in notices]
-    asked = request.GET.get("paper", "")
     for each, notice in shown:
         if asked in {f"notice{each.suffix}", f"report{each.suffix}"}:
             paper = each.changes.report() if asked.startswith("report") and notice.follows_report else notice

@@ -1,6 +1,5 @@
 """Letters that are ready before the talk, and an archive that invents no record and names what it lacks."""
 
-import re
 from datetime import date
 
 import pytest
@@ -59,24 +58,16 @@ def test_sealing_makes_no_record_of_a_forum_or_a_visit(finished, people):
     assert filed_kinds() & {*records, "opinion_summary"} == {"opinion_summary"}
 
 
-def test_the_sealing_page_names_the_records_of_visits_and_forums_that_were_not_downloaded(finished, people):
+def test_the_archive_makes_only_the_record_of_a_visit_that_somebody_asked_for(finished, people):
     for channel, day in (("forum", 12), ("visit", 12), ("visit", 13)):
         Opinion.objects.create(
             assessment=finished, channel=channel, heard_on=date(2026, 11, day), text="灯不亮", collector=people.insider
         )
     clerk, code = sign_in(people.insider), finished.plan.code
-
-    def lacking():
-        return (
-            clerk.get(reverse("seal_bundle", args=[code])).text.partition("以下记录尚未下载")[2].partition("</ul>")[0]
-        )
-
+    assert "走访记录" not in clerk.get(reverse("seal_bundle", args=[code])).text
     clerk.get(reverse("paper", args=[code, f"visit_record-{finished.code}-1"]))
-    links = re.findall('href="([^"]+)"', lacking())
-    assert ("唐小溪" in lacking(), len(links)) == (True, 2)
-    for link in links:
-        clerk.get(link)
-    assert lacking() == ""
+    assert filed_kinds() & {"visit_record", "forum_record"} == {"visit_record"}
+    assert finished.plan.papers.filter(kind="visit_record").count() == 1
 
 
 def test_a_paper_that_is_downloaded_while_the_year_is_filed_gets_its_pdf(

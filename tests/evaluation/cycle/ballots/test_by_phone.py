@@ -1,6 +1,10 @@
 """A plan's meeting with another ballot, from the slips to the wall."""
 
+from datetime import timedelta
+
 import pytest
+import time_machine
+from django.utils import timezone
 
 from evaluation.cycle.meeting.actions.add_vote import add_vote
 from evaluation.cycle.meeting.actions.practice import start_practice
@@ -21,6 +25,7 @@ from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.steps import Step
 from evaluation.cycle.result.actions import announce_results, keep_results_private, make_results
 from evaluation.cycle.result.models import Result, VoterRemark
+from evaluation.cycle.result.papers.results import result_sheet
 from tests.evaluation.cycle.ballots.counted import page_text, standings
 from tests.evaluation.cycle.meeting.hall import PIN, Hall
 from tests.evaluation.cycle.single.typed import paper
@@ -103,6 +108,17 @@ def test_the_same_hall_decides_a_tie_in_a_run_off(hall):
     run_off = certified(added(first), ["0-", "-0", "-0"] * 2)
     announce_results(meeting=run_off.fresh(), by=first.by)
     assert [(each.chosen, each.run_offs) for each in standings(first.meeting)] == [(False, [2]), (True, [4])]
+
+
+def test_announcing_a_run_off_in_the_next_minute_leaves_the_time_on_its_sheet(hall):
+    first = made(hall, BallotSpec(kind="choose", seats=1), scale=list(CHOSEN_OR_NOT)).to_speeches().speak()
+    announce_results(meeting=certified(first, ["0-", "-0"] * 3).fresh(), by=first.by)
+    run_off = certified(added(first), ["0-", "-0", "-0"] * 2)
+    signed_at, events = result_sheet(run_off.fresh()).time, run_off.poll.events.count()
+    with time_machine.travel(timezone.now() + timedelta(minutes=2)):
+        announce_results(meeting=run_off.fresh(), by=first.by)
+    assert run_off.poll.events.count() > events
+    assert result_sheet(run_off.fresh()).time == signed_at
 
 
 def test_scores_can_be_practised(hall):

@@ -20,6 +20,7 @@ from evaluation.cycle.plan.actions.editing import add_step
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.tally.actions import sheet_of
 from evaluation.cycle.single.forms import usual_title
+from tests.evaluation.cycle.archive.kept import run_comparisons
 from tests.evaluation.cycle.ballots.counted import add_vote, page_text, record, totals
 from tests.evaluation.cycle.single.typed import answers, confirming, day, hold, pack, paper, words_in
 from tests.golden.reading_back import lines_of
@@ -69,6 +70,15 @@ def test_the_announcement_waits_for_the_run_off_and_names_only_what_was_chosen(c
     assert "票决结果公告" in page_text(clerk, "single_meeting", meeting.code)
     assert "确定下列项目：\n1.修路\n2.托育\n现予公告。" in paper(clerk, meeting, "decision_notice")
     assert {"decision_rules", "decision_notice"} <= set(meeting.plan.copies_kept.values_list("kind", flat=True))
+
+
+@pytest.mark.slow
+def test_the_tally_of_a_run_off_asks_for_no_correction_while_the_worker_is_behind(clerk):
+    meeting = tied_projects(clerk)
+    run_comparisons()
+    record(clerk, add_vote(clerk, meeting, run_off="yes"), 30, (13,), (17,))
+    assert not clerk.get(reverse("single_meeting", args=[meeting.code])).context["outdated"]
+    assert "更正件" not in paper(clerk, meeting, "result_sheet")
 
 
 @pytest.mark.slow

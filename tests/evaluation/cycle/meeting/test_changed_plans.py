@@ -381,7 +381,7 @@ def test_what_is_typed_in_the_preview_arrives_with_the_import_button(people, cli
     assert imported or typed in client.get(url).content.decode()
 
 
-def test_what_is_printed_during_the_meeting_is_kept_beside_the_first_and_slips_are_not(hall):
+def test_what_is_printed_during_the_meeting_replaces_the_first_and_slips_are_not_kept(hall):
     here = hall().prepare()
     print_all(here)
     here.call().arrive().do("sign_in", "quorum")
@@ -389,7 +389,7 @@ def test_what_is_printed_during_the_meeting_is_kept_beside_the_first_and_slips_a
     assert not outdated_among(here.plan, afresh=True), "they are history"
     print_all(here)
     filed = filed_papers(here.plan)
-    assert sum(paper.kind == "agenda" for paper in filed) == 2
+    assert sum(paper.kind == "agenda" for paper in filed) == 1
     assert {paper.kind for paper in filed} <= BEFORE_A_MEETING
 
 

@@ -1,7 +1,5 @@
 """Prints, to-dos and a year's figures follow what really happened at meetings of the one page."""
 
-from zipfile import ZipFile
-
 import pytest
 import time_machine
 from django.urls import reverse
@@ -11,6 +9,7 @@ from evaluation.base.roster.actions.mandates import end_mandate
 from evaluation.base.roster.models import Mandate, Term
 from evaluation.cycle.archive.actions.filing import file_papers
 from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
+from evaluation.cycle.archive.bundles.of_record import papers
 from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.models import KeptCopy
 from evaluation.cycle.archive.papers.year import presidium_report
@@ -50,54 +49,20 @@ def test_only_a_meeting_to_come_hands_over_its_pack_by_itself(clerk, days, downl
     assert ("single/pack" in clerk.get(reverse("single_meeting", args=[meeting.code])).text) == downloads
 
 
-@pytest.mark.parametrize("worker_ran", [True, False])
-def test_sealing_asks_about_a_print_that_was_outdated_before_its_meeting(people, clerk, worker_ran):
+def test_the_archive_holds_the_last_download_before_the_meeting_ended_and_asks_nothing(people, clerk):
     by, meeting = people.insider, hold(clerk, reporting="柳承安", day=day(0))
     pack(clerk, meeting)
     meeting = revise(clerk, meeting, reporting="柳承安、石晚晴", day=day(0))
-    if worker_ran:
-        run_comparisons()
+    clerk.get(reverse("paper", args=[meeting.plan.code, f"agenda-{meeting.code}"]))
+    run_comparisons()
     count(meeting, by, announced_at_meeting=True, notified_on=day(0))
     add_step(plan=meeting.plan, name="archive", by=by)
-    agenda, script = (KeptCopy.objects.get(kind=kind) for kind in ("agenda", "host_script"))
-    sealing, address = reverse("seal_bundle", args=[meeting.plan.code]), reverse("kept_copy", args=[agenda.code])
-    assert address in clerk.get(reverse("archive", args=[meeting.plan.code])).text
-    assert (address in clerk.get(sealing).text, clerk.post(sealing).status_code) == (True, 422)
-    assert all(text in clerk.get(address).text for text in ("石晚晴", "换成按现状补制的文本"))
-    clerk.post(reverse("discard_copy", args=[agenda.code]), {"replace": "1"})
-    clerk.post(reverse("discard_copy", args=[script.code]))
-    file_papers(plan=meeting.plan, by=by, pdf=False)
-    assert address not in clerk.get(sealing).text
-    assert "石晚晴" in "".join(lines_of(content_of(meeting.plan.papers.get(kind="agenda"))))
-    assert not meeting.plan.papers.filter(kind="host_script").exists()
-
-
-def test_prints_with_a_former_spelling_are_answered_as_used_and_stay_in_the_archive(people, clerk):
-    by, meeting = people.insider, hold(clerk, reporting="柳承安、石晚晴", day=day(0))
-    pack(clerk, meeting)
-    meeting = revise(clerk, meeting, reporting="柳承安、石晚青", day=day(0))
-    count(meeting, by, announced_at_meeting=True, notified_on=day(0))
-    ballot, page = KeptCopy.objects.get(kind="ballot"), reverse("single_meeting", args=[meeting.code])
-    address = reverse("kept_copy", args=[ballot.code])
-
-    def warned():
-        return {copy.kind for copy in clerk.get(page).context["outdated"]}
-
-    five = warned()
-    assert (len(five), 'name="used" value="all"' in clerk.get(address).text) == (5, True)
-    clerk.post(address, {"used": "one"})
-    assert warned() == five - {"ballot"}
-    assert reverse("take_back_acceptance", args=[ballot.code]) in clerk.get(address).text
-    clerk.post(reverse("take_back_acceptance", args=[ballot.code]))
-    assert warned() == five
-    clerk.post(address, {"used": "all"})
-    add_step(plan=meeting.plan, name="archive", by=by)
-    assert not warned()
+    assert not clerk.get(reverse("single_meeting", args=[meeting.code])).context["outdated"]
     assert not clerk.get(reverse("seal_bundle", args=[meeting.plan.code])).context["outdated"]
-    bundle = seal_bundle(plan=meeting.plan, by=by, cut_off=True)
-    with bundle.file.open() as file, ZipFile(file) as sealed:
-        index = next(name for name in sealed.namelist() if "目录" in name and name.endswith(".docx"))
-        assert "".join(lines_of(sealed.read(index))).count("印出后情况有变") == 5
+    file_papers(plan=meeting.plan, by=by, pdf=False)
+    filed = [paper for paper in papers(meeting.plan) if paper.kind in {"agenda", "host_script"}]
+    names_both = [(paper.kind, "石晚晴" in "".join(lines_of(content_of(paper)))) for paper in filed]
+    assert names_both == [("agenda", True), ("host_script", False)]
 
 
 def test_a_print_that_was_right_at_its_meeting_is_not_asked_about(people, clerk):
@@ -223,13 +188,14 @@ def test_the_tally_says_that_reading_results_out_opens_them_to_nobody(clerk, ann
     assert ("人员范围不因此扩大" in clerk.get(reverse("record_tally", args=[meeting.code])).text) == is_said
 
 
-@pytest.mark.parametrize(("kind", "is_listed"), [("meeting_summary", True), ("rectify_ledger", False)])
-def test_a_meetings_page_does_not_ask_to_print_a_list_of_measures_again(people, clerk, kind, is_listed):
+@pytest.mark.parametrize("kind", ["meeting_summary", "rectify_ledger"])
+def test_a_download_that_an_earlier_release_found_outdated_is_not_to_be_printed_again(people, clerk, kind):
     meeting = hold(clerk, reporting="柳承安", day=day(0))
     count(meeting, people.insider, announced_at_meeting=True, notified_on=day(0))
     clerk.get(reverse("paper", args=[meeting.plan.code, f"meeting_summary-{meeting.code}"]))
     run_comparisons()
     outdated = {"kind": kind, "lines": ["旧的文字"], "outdated_digest": "0" * 16}
     assert KeptCopy.objects.filter(kind="meeting_summary").update(**outdated) == 1
-    listed = clerk.get(reverse("single_meeting", args=[meeting.code])).context["outdated"]
-    assert (kind in {copy.kind for copy in listed}) == is_listed
+    assert not clerk.get(reverse("single_meeting", args=[meeting.code])).context["outdated"]
+    listed = clerk.get(reverse("list_papers", args=[meeting.plan.code]), {"meeting": meeting.code})
+    assert not listed.context["outdated"]

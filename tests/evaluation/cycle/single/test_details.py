@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 
 from evaluation.base.core.models import AuditEvent
+from evaluation.cycle.archive.actions.final_versions import upload_final
 from evaluation.cycle.archive.comparing.outdated import comparisons
 from evaluation.cycle.archive.receivers.stale_drafts import compare_papers
 from evaluation.cycle.meeting.actions.change import change_meeting
@@ -114,9 +115,10 @@ def test_a_detail_beside_another_figure_is_still_a_correction(clerk):
     assert not Meeting.objects.get().minute_taker
 
 
-def test_a_minute_taker_is_added_from_beside_the_minutes_and_outdates_their_print(clerk):
+def test_a_minute_taker_is_added_from_beside_the_minutes_and_outdates_their_final_version(clerk, people):
     meeting = recorded(clerk)
-    paper(clerk, meeting, "meeting_record")
+    signed = {"key": f"meeting_record-{meeting.code}", "files": [("记录.pdf", b"%PDF-1")]}
+    upload_final(congress=people.town, plan=meeting.plan, by=people.insider, **signed)
     address = reverse("change_meeting", args=[meeting.code])
     for route in ("single_meeting", "results"):
         assert f'href="{address}"' in clerk.get(reverse(route, args=[meeting.code])).text

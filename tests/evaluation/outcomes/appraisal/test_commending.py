@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from evaluation.base.roster.models import Mandate
 from evaluation.cycle.archive.actions.issue_letter import issue_letter, withdraw_letter
+from evaluation.cycle.archive.models import KeptCopy
 from evaluation.cycle.plan.models import Plan
 from evaluation.outcomes.appraisal.actions.appraising import reopen_appraisal
 from evaluation.outcomes.appraisal.commending.actions import commend, take_back_commendation
@@ -157,3 +158,43 @@ def test_an_appraisal_that_was_final_before_keeps_the_list_of_its_rule(people, q
     assert said in paper(people, appraisal, "appraisal_bulletin")
     reopen_appraisal(appraisal=appraisal, reason="漏记", by=people.insider)
     assert not Commendation.objects.exists()
+
+
+@pytest.mark.slow
+def test_a_commendation_that_was_only_proofread_is_issued_as_no_correction(people, plan):
+    choose(people, people.deputy_mandate)
+    assert "唐小溪" in notice(people, plan)
+    choose(people, people.other_mandate)
+    number = {"code": "青人", "year": 2025, "number": 1, "sheet": {"signed_by": "何清", "signed_on": DAY}}
+    issue_letter(congress=people.town, plan=plan, key="commendation", by=people.insider, **number)
+    issued = notice(people, plan)
+    assert (people.other_mandate.deputy.name in issued, "更正" in issued) == (True, False)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_plan", [True, False])
+def test_one_click_gives_a_commendation_out_until_that_is_taken_back(people, request, has_plan):
+    code = request.getfixturevalue("plan").code if has_plan else "office"
+    key = "commendation" if has_plan else f"commendation-2025-{people.term.number}"
+    clerk, address = sign_in(people.insider), reverse("paper", args=[code, key])
+    giving = reverse("give_out", args=[code, key])
+    state = reverse("office_copy", args=[key], query={"plan": code} if has_plan else {})
+
+    def text():
+        return "".join(lines_of(clerk.get(address).getvalue()))
+
+    assert clerk.post(giving).status_code == 404, "nobody was chosen yet"
+    choose(people, people.deputy_mandate)
+    page = clerk.get(PAGE).text
+    assert (address in page, state in page, giving in clerk.get(state).text) == (True, True, True)
+    assert clerk.post(giving).url == clerk.post(giving).url
+    given, first = text(), KeptCopy.objects.get(is_sent=True)
+    choose(people, people.other_mandate)
+    assert (text(), "情况有变" in clerk.get(state).text) == (given, True)
+
+    clerk.post(reverse("correct_copy", args=[first.code]))
+    assert text().startswith("更正件")
+    clerk.post(reverse("take_back_giving", args=[KeptCopy.objects.get(is_sent=True, is_replaced=False).code]))
+    assert text() == given
+    assert clerk.post(reverse("take_back_giving", args=[first.code]), follow=True).status_code == 200
+    assert ("唐小溪" in text(), "更正" in text(), giving in clerk.get(state).text) == (False, False, True)

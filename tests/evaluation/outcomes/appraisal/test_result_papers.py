@@ -119,6 +119,15 @@ def commend_by_name(people, name):
     commend(congress=people.town, year=2025, term=people.term, mandates=mandates, by=people.insider, **meeting)
 
 
+@pytest.mark.slow
+def test_a_bulletin_that_was_read_before_the_choice_is_no_correction_afterwards(people, appraisal):
+    best, _worst = finalise(people, appraisal)
+    assert best not in paper(people, appraisal, "appraisal_bulletin")
+    commend_by_name(people, best)
+    bulletin = paper(people, appraisal, "appraisal_bulletin")
+    assert (best in bulletin, "更正" in bulletin) == (True, False)
+
+
 def test_a_namesake_has_the_post_of_that_term(people, appraisal):
     best, _worst = finalise(people, appraisal)
     commend_by_name(people, best)

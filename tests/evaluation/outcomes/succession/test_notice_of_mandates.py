@@ -12,11 +12,12 @@ from evaluation.base.roster.actions.congress import open_term
 from evaluation.base.roster.actions.mandates import add_deputy, end_mandate
 from evaluation.base.roster.models import Mandate, StandingMember
 from evaluation.base.roster.seats.holding import seated
+from evaluation.cycle.archive.actions.issue_letter import issue_letter
 from evaluation.cycle.archive.models import KeptCopy, Letter
 from evaluation.cycle.archive.receivers.upgrading import follow_release
 from evaluation.outcomes.succession.actions import exits
-from evaluation.outcomes.succession.actions.seats import record_by_election
-from evaluation.outcomes.succession.models import ExitCase
+from evaluation.outcomes.succession.actions.seats import record_by_election, take_back_by_election
+from evaluation.outcomes.succession.models import ByElection, ExitCase
 from evaluation.outcomes.succession.papers import papers_of
 from tests.golden.reading_back import lines_of
 from tests.people import make_deputy, sign_in
@@ -261,3 +262,22 @@ def test_a_case_leads_to_the_notice_that_has_its_successor_too(changed):
     page = clerk.get(reverse("exit_case", args=[case.code])).text
     (address,) = re.findall(f'href="({reverse("mandates_notice")}[^"]*)"', page)
     assert "补选辛八" in clerk.get(address).text
+
+
+@pytest.mark.parametrize("change", ["new term", "taken back"])
+def test_an_issued_notice_opens_and_is_withdrawn_when_the_records_no_longer_give_it(changed, change):
+    by, key, clerk = changed.insider, "termination_notice-20260301-20261220-2", sign_in(changed.insider)
+    sheet = {"signed_by": "周明远", "signed_on": date(2026, 12, 20)}
+    issue_letter(congress=changed.town, key=key, code="", year=2026, number=1, sheet=sheet, by=by)
+    issued = text(changed, "notice-2")
+    if change == "new term":
+        open_term(
+            congress=changed.town, number=changed.term.number + 1, started_on=date(2026, 12, 1), closing=True, by=by
+        )
+    else:
+        take_back_by_election(by_election=ByElection.objects.get(), by=by)
+    assert ("庚七" in issued, text(changed, "notice-2")) == (True, issued)
+    assert "".join(lines_of(clerk.get(reverse("paper", args=["office", key])).content)) == issued
+    assert clerk.get(reverse("letter", args=["office", key])).status_code == 200
+    withdrawn = clerk.post(reverse("withdraw_letter", args=["office", key]), {"reason": "补选有误"}, follow=True)
+    assert (withdrawn.status_code, Letter.objects.get().withdrawn_because) == (200, "补选有误")

@@ -202,7 +202,7 @@ def test_a_report_that_was_never_sent_and_a_wrong_supplement_are_taken_back(cler
 
 @pytest.mark.parametrize("reported", [False, True])
 @pytest.mark.parametrize("reprinted", [False, True])
-def test_a_correction_holds_the_present_text_of_every_outdated_print(clerk, meeting, people, reported, reprinted):
+def test_a_correction_holds_the_present_text_of_every_downloaded_paper(clerk, meeting, people, reported, reprinted):
     by, plan = people.insider, meeting.plan
     keys = ("bulletin", f"meeting_summary-{meeting.code}", f"feedback_letter-{codes(meeting)[0]}")
     addresses = [reverse("paper", args=[plan.code, key]) for key in keys]
@@ -214,12 +214,12 @@ def test_a_correction_holds_the_present_text_of_every_outdated_print(clerk, meet
     correct(clerk, meeting, 9)
     present = [clerk.get(address, {} if reprinted else {"as": "draft"}).content for address in addresses]
     listed = {copy.key for copy in clerk.get(reverse("archive", args=[plan.code])).context["outdated"]}
-    assert listed - {"upward"} == (set() if reprinted else set(keys))
+    assert listed - {"upward"} == set()
     first = Bundle.objects.get()
     correction = correct_bundle(bundle=first, reason="票数录错", by=by)
     files = files_of(correction)
     assert [data in files.values() for data in present] == [True] * len(keys)
-    assert len(named(files, "通报")) == (1 if reprinted else 2)
+    assert len(named(files, "通报")) == 1
     before, after = codes_in(first), codes_in(correction)
     assert not before & after, "no 档号 names two documents"
     assert all(code in text_of(files, "归档目录") for code in after)
@@ -249,6 +249,7 @@ def test_an_outdated_print_of_an_earlier_release_gets_its_present_text(clerk, me
     sealed(people.insider)
     correct(clerk, meeting, 9)
     Paper.objects.update(edition="earlier")
+    KeptCopy.objects.filter(key="bulletin").update(outdated_digest="earlier")
     Bundle.objects.update(changed_by=[])  # as after a correction that lacked it
     file_papers(plan=Plan.objects.get(), by=people.insider, pdf=False)
     assert [paper.kind for paper in pending_papers(meeting.plan)] == ["result_sheet", "result_bulletin"]

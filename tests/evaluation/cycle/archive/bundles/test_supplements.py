@@ -24,7 +24,7 @@ from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.archive.bundles.contents import bundle_entries
 from evaluation.cycle.archive.bundles.writing import sealed_index
 from evaluation.cycle.archive.errors import NothingToSupplement
-from evaluation.cycle.archive.filing.register import prune_papers
+from evaluation.cycle.archive.filing.register import pending_papers, prune_papers
 from evaluation.cycle.archive.models import Bundle, FinalVersion, Supplement
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, report_progress, sign_off_item
@@ -176,7 +176,8 @@ def test_the_closing_supplement_holds_the_closed_ledger_though_one_was_printed(f
     settle(item, people)
     ledgers = [data for name, data in files_in(Supplement.objects.get()).items() if name.startswith("整改台账")]
     assert ["已办结1项" in "".join(lines_of(data)) for data in ledgers] == [True]
-    assert [copy.key for copy in office.get(reverse("archive", args=[plan.code])).context["outdated"]] == ["ledger"]
+    assert not office.get(reverse("archive", args=[plan.code])).context["outdated"]
+    assert "已办结1项" in "".join(lines_of(office.get(reverse("paper", args=[plan.code, "ledger"])).content))
 
 
 @pytest.mark.parametrize("is_over", [False, True])
@@ -199,15 +200,18 @@ def test_carrying_an_item_over_seals_no_paper_a_second_time(finished, people, is
     assert (job.state, Supplement.objects.count()) == ("done", 0)
 
 
-def test_a_supplement_marks_the_print_that_the_work_has_overtaken(finished, people):
+def test_a_supplement_holds_what_was_downloaded_after_sealing_as_the_records_stand(finished, people):
     plan, item = finished.plan, planned(finished, people, "走访偏少")
     seal_bundle(plan=plan, by=people.insider)
     report_progress(item=item, text="已走访两户", by=people.deputy)
-    sign_in(people.insider).get(reverse("paper", args=[plan.code, f"rectify_report-{finished.code}"]))
+    for kind in ("rectify_report", "rectify_notice"):
+        sign_in(people.insider).get(reverse("paper", args=[plan.code, f"{kind}-{finished.code}"]))
+    assert pending_papers(plan) == []
     settle(item, people)
     files = files_in(Supplement.objects.get())
     reports = {name: "".join(lines_of(data)) for name, data in files.items() if name.startswith("整改情况报告")}
-    assert {"旧稿" in name: "已办结1项" in text for name, text in reports.items()} == {True: False, False: True}
+    assert ["已办结1项" in text for text in reports.values()] == [True]
+    assert len([name for name in files if name.startswith("整改通知")]) == 1
     assert reports.keys() <= {row.file_name for row in sealed_index(plan)}
 
 

@@ -68,7 +68,7 @@ def test_a_corrected_report_is_asked_for_on_the_desk_and_keeps_the_first_day(abo
 
 
 @pytest.mark.parametrize("at_once", [False, True])
-def test_prints_that_bear_the_former_day_are_pointed_out(about, people, signed_in, at_once):
+def test_nobody_is_asked_to_print_again_for_a_meeting_that_is_over(about, people, signed_in, at_once):
     by, clerk, plan, kinds = people.insider, signed_in(people.insider), about.plan, {"agenda", "meeting_notice"}
     planned = _sheet(about)
     meeting = create_meeting(plan=plan, title=planned.title, place=planned.place, starts_at=planned.starts_at, by=by)
@@ -77,9 +77,6 @@ def test_prints_that_bear_the_former_day_are_pointed_out(about, people, signed_i
         assert clerk.get(reverse("paper", args=[plan.code, f"{kind}-{meeting.code}"])).status_code == 200
     record_tally(meeting=meeting, sheet=_sheet(about, held_on=days_ago(22 - at_once)), by=by)
     if not at_once:
-        assert not outdated_among(plan)
         _correct(about, by, held_on=days_ago(21))
-    assert {copy.kind for copy in outdated_among(plan)} == kinds
-    assert [row.note for row in archive_index(plan).rows if "报告单" not in row.file_name] == ["印出后情况有变"] * 2
-    _correct(about, by)
-    assert not outdated_among(plan)
+    assert not outdated_among(plan, afresh=True)
+    assert [row.note for row in archive_index(plan).rows if "报告单" not in row.file_name] == ["", ""]

@@ -10,6 +10,7 @@ from evaluation.cycle.archive.actions.final_versions import upload_final, withdr
 from evaluation.cycle.archive.actions.issue_letter import withdraw_letter
 from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.bundles.index import archive_index
+from evaluation.cycle.archive.bundles.of_record import papers
 from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.models import KeptCopy, Supplement, UpwardReport
 from evaluation.cycle.archive.receivers.upgrading import follow_release
@@ -128,7 +129,7 @@ def test_progress_after_a_report_does_not_make_it_false(finished, people):
 
 
 @pytest.mark.parametrize("goes_on", [True, False])
-def test_a_report_that_was_only_downloaded_is_overtaken_by_progress(finished, people, clerk, goes_on):
+def test_a_report_that_was_only_downloaded_is_archived_once_with_the_progress_made(finished, people, clerk, goes_on):
     by = people.insider
     item = add_item(assessment=finished, problem="走访偏少", by=by)
     measure = {"measure": "进站", "responsible": "唐小溪", "due_on": day(30), "lock_version": 0}
@@ -138,11 +139,10 @@ def test_a_report_that_was_only_downloaded_is_overtaken_by_progress(finished, pe
         hand_in_item(item=item, text="已进站", by=recording(by, on=day(0)))
         sign_off_item(item=item, by=recording(by, on=day(0), owner=OFFICE))
     sealed(by)
-    copies.compare_copies(KeptCopy.objects.all())
-    assert bool(KeptCopy.objects.get().outdated_digest) is goes_on
-    assert finished.plan.papers.filter(kind="presidium_report").count() == 1 + goes_on
+    (archived,) = (paper for paper in papers(finished.plan) if paper.kind == "presidium_report")
+    assert (archived != KeptCopy.objects.get().paper) is goes_on
     names = [row.file_name for row in archive_index(finished.plan).rows if "工作报告" in row.file_name]
-    assert ["旧稿" in name for name in names] == [True] * goes_on + [False]
+    assert ["旧稿" in name for name in names] == [False]
 
 
 def test_a_report_that_is_sent_after_sealing_becomes_a_supplement(finished, people, clerk):

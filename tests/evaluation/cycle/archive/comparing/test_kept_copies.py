@@ -28,7 +28,7 @@ from evaluation.cycle.plan.actions.editing import add_step
 from evaluation.cycle.plan.models import Plan
 from tests.evaluation.cycle.archive.kept import run_comparisons
 from tests.evaluation.cycle.ballots.counted import codes, record
-from tests.evaluation.cycle.single.typed import confirming, day, hold, pack, paper, revise
+from tests.evaluation.cycle.single.typed import confirming, day, hold, pack, paper, revise, words_in
 from tests.evaluation.outcomes.points.office import as_shown
 from workflows.jobs.run import run
 
@@ -144,8 +144,6 @@ def test_one_text_is_kept_once_and_printing_again_replaces_it(clerk, meeting, pe
 
     assert archived()
     assert clerk.get(reverse("kept_file", args=[first.code])).content == content_of(first.paper)
-    assert clerk.post(reverse("discard_copy", args=[KeptCopy.objects.latest("pk").code])).status_code == 302
-    assert (archived(), KeptCopy.objects.get(kind="agenda").is_replaced) == (False, False)
 
 
 def test_reading_keeps_nothing_and_a_copy_has_the_readers_of_its_paper(finished, people, signed_in):
@@ -247,13 +245,42 @@ def test_a_report_that_is_only_filed_anew_is_archived_once(clerk, meeting, peopl
     assert ("常伟会" in report, asked()) == (False, 0)
 
 
-def test_an_outdated_print_is_sealed_beside_the_present_text(clerk, meeting, people):
+def test_a_downloaded_paper_is_sealed_once_as_the_records_stand_and_its_copy_stays(clerk, meeting, people):
     count(clerk, meeting)
-    paper(clerk, meeting, "meeting_record")
+    downloaded = [paper(clerk, meeting, kind) for kind in ("meeting_record", "meeting_summary")]
     correct(clerk, meeting, 9)
+    assert not clerk.get(reverse("seal_bundle", args=[meeting.plan.code])).context["outdated"]
     texts, index = sealed(people.insider)
-    assert len(set(named(texts, "会议记录"))) == 2
-    assert remarks(index, "记录") == ["印出后情况有变", "归档时据变动后的记录补制"]
+    (record_text,), (summary,) = named(texts, "会议记录"), named(texts, "会议纪要")
+    assert ("柳承安\t9\t" in record_text, "更正" in summary, remarks(index, "记录")) == (True, True, [MADE])
+    first = KeptCopy.objects.get(kind="meeting_record")
+    assert words_in(clerk.get(reverse("kept_file", args=[first.code]))) == downloaded[0]
+    listed = clerk.get(reverse("list_papers", args=[meeting.plan.code]), {"meeting": meeting.code})
+    assert first in listed.context["downloads"]
+
+
+def test_the_list_folds_the_extras_and_the_archive_makes_only_those_that_were_asked_for(clerk, meeting, people):
+    count(clerk, meeting)
+    listed = clerk.get(reverse("list_papers", args=[meeting.plan.code]), {"meeting": meeting.code}).context
+    leading = {row.paper.kind for _folder, rows in listed["folders"] for row in rows}
+    assert {"meeting_record", "tally_sheet", "result_sheet"} <= leading
+    assert {"meeting_summary", "news_brief"} <= {row.paper.kind for row in listed["extras"]} - leading
+    paper(clerk, meeting, "news_brief")
+    texts, _index = sealed(people.insider)
+    assert [len(named(texts, name)) for name in ("会议记录", "会议信息", "会议纪要")] == [1, 1, 0]
+
+
+def test_a_postponed_meeting_says_that_its_issued_notice_is_wrong(clerk, people):
+    meeting = hold(clerk, reporting=NAMES, day=day(5))
+    plan, key = meeting.plan, f"meeting_notice-{meeting.code}"
+    number = {"code": "青人", "year": 2026, "number": 1, "sheet": {"signed_by": "何清", "signed_on": day(0)}}
+    issue_letter(congress=people.town, plan=plan, key=key, by=people.insider, **number)
+    revise(clerk, meeting, reporting=NAMES, day=day(12), place="西河村村委会")
+    run_comparisons()
+    address = reverse("kept_copy", args=[KeptCopy.objects.get(key=key).code])
+    for page in ("/", reverse("single_meeting", args=[meeting.code]), reverse("list_papers", args=[plan.code])):
+        assert address in clerk.get(page, follow=True).text, page
+    assert "发更正件" in clerk.get(address).text
 
 
 def test_a_corrected_result_sheet_names_the_first_and_is_sealed_beside_it(clerk, meeting, people):
@@ -284,7 +311,7 @@ def test_another_releases_wording_is_no_change_of_facts(clerk, meeting, people, 
     assert asked() == corrected_before
     correct(clerk, Meeting.objects.get(), 8)
     assert asked() == 1
-    assert [len(clerk.get(page).context[name]) for name in ("outdated", "doubtful")] == [3, 0]
+    assert [len(clerk.get(page).context[name]) for name in ("outdated", "doubtful")] == [2, 0]
 
 
 @pytest.mark.parametrize(

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core.models import Todo
+from evaluation.cycle.archive.actions.final_versions import upload_final
 from evaluation.cycle.archive.actions.seal_bundle import report_upward
 from evaluation.cycle.archive.models import KeptCopy, Letter
 from evaluation.cycle.meeting.models import Meeting, Remark
@@ -108,7 +109,7 @@ def test_a_problem_deleted_after_sealing_outdates_what_was_archived(about, peopl
     delete_item(item=item, by=by)
     run_comparisons()
     outdated = set(KeptCopy.objects.exclude(outdated_digest="").values_list("key", flat=True))
-    assert outdated == {"ledger", "upward"}
+    assert outdated == {"upward"}
     assert ("封存后删除了问题" in clerk.get(page).text) != added_later
 
 
@@ -116,8 +117,9 @@ def test_a_problem_deleted_after_sealing_outdates_what_was_archived(about, peopl
 def test_a_corrected_name_outdates_only_papers_that_have_it(about, people, clerk, by_earlier_release):
     Meeting.objects.update(minute_taker="纪录")
     meeting = Meeting.objects.get()
-    clerk.get(reverse("paper", args=[about.plan.code, f"meeting_summary-{meeting.code}"]))
-    clerk.get(reverse("paper", args=[about.plan.code, f"meeting_record-{meeting.code}"]))
+    for kind in ("meeting_summary", "meeting_record"):
+        signed = {"key": f"{kind}-{meeting.code}", "files": [("签字件.pdf", b"%PDF-1")]}
+        upload_final(congress=people.town, plan=about.plan, by=people.insider, **signed)
     sealed(people.insider)
     if by_earlier_release:
         KeptCopy.objects.update(edition="earlier")

@@ -87,8 +87,8 @@ def test_the_page_offers_last_years_text_and_tells_of_changed_records(finished, 
 
 
 @pytest.mark.slow
-def test_typing_outdates_what_was_printed(finished, people):
-    sign_in(people.insider).get(reverse("paper", args=[finished.plan.code, "upward"]))
+def test_typing_outdates_what_was_reported(finished, people):
+    report_upward(plan=finished.plan, by=people.insider)
     type_sections(plan=finished.plan, key="upward", texts={"effects": "成效明显。"}, by=people.insider)
     run_comparisons()
     assert KeptCopy.objects.get().outdated_digest

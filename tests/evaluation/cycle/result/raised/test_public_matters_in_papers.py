@@ -67,9 +67,9 @@ def test_a_deputy_with_public_matters_alone_is_asked_for_no_measure(town):
 def test_handing_a_matter_over_leaves_a_given_letter_as_it_is(town):
     water = said(town, "自来水发黄", "public", town.tang)
     town.meets()
-    printed = text_of(town.facts().as_unsent())
+    printed = text_of(town.facts().without_progress())
     row = matter(town, water)
-    assert text_of(town.facts().as_unsent()) == printed
+    assert text_of(town.facts().without_progress()) == printed
     row.delete()
     hand_over(town)
     given, compared = town.letter(), text_of(town.facts().without_progress())

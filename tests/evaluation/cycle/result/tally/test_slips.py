@@ -22,6 +22,7 @@ from evaluation.cycle.result.follow_up.actions import publish_results
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.papers.results import feedback_letter, result_sheet
 from evaluation.cycle.result.tally.actions import correct_tally, record_held_meeting, record_tally, sheet_of
+from evaluation.cycle.result.tally.typing_mistakes import downloads_in_doubt
 from evaluation.cycle.result.telling.actions import hand_over_letter
 from evaluation.cycle.single.counts import withdraw_tally
 from evaluation.outcomes.public.models import Site
@@ -245,6 +246,19 @@ def test_the_form_asks_about_a_download_with_the_wrong_figure(people, signed_in,
     if is_asked:
         confirming(clerk, address, typed)
     assert (tally_of(entered.meeting).fault, entered.speaks_of_correction()) == (fault, fault != Fault.TYPING)
+
+
+@pytest.mark.slow
+def test_the_download_of_another_meetings_sheet_is_not_in_doubt(people, signed_in):
+    entered, clerk = Entered(people), signed_in(people.insider)
+    sheet = signed_sheet([make_assessment(entered.plan, people.leader_mandate)], held_on=days_ago(9))
+    other = record_held_meeting(plan=entered.plan, sheet=sheet, by=entered.by).meeting
+
+    def in_doubt_after_downloading(meeting):
+        assert clerk.get(reverse("paper", args=[entered.plan.code, f"result_sheet-{meeting.code}"])).status_code == 200
+        return len(downloads_in_doubt(tally_of(entered.meeting)))
+
+    assert [in_doubt_after_downloading(meeting) for meeting in (other, entered.meeting)] == [0, 1]
 
 
 @pytest.mark.slow

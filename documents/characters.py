@@ -19,3 +19,5 @@ def one_line(text: str) -> str:
 
 # Holds the place of a page number in a table of contents. It is invisible where no layout puts the number in.
 PAGE_TO_COME = "\u2060"
+# Holds the place of a whole report in a collection. It is repeated as often as the report's number, and is invisible.
+REPORT_TO_COME = "\u2063"

@@ -4,7 +4,7 @@ It reads .docx, .doc, .odt, .wps, RTF, Word XML, web pages and plain text. The f
 (`documents.sandbox`).
 """
 
-from documents.extraction.reader import ExtractedText, Note, extract_text
+from documents.extraction.reader import ExtractedText, Note, extract_blocks, extract_text
 from documents.extraction.unpacking import unpack
 
-__all__ = ["ExtractedText", "Note", "extract_text", "unpack"]
+__all__ = ["ExtractedText", "Note", "extract_blocks", "extract_text", "unpack"]

@@ -10,6 +10,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
 from documents import isolation
+from documents.blocks import Block, blocks_from
 from documents.conversion.uploads import as_docx
 from documents.extraction.errors import REFUSALS, Empty, TooDemanding, TooLarge
 from documents.sandbox.limits import MAX_FILE
@@ -19,6 +20,7 @@ KNOWN_ENDINGS = ("doc", "docx", "odt", "wps", "txt", "rtf")
 SAVED_AS_DOC = ("rtf", "html", "mht", "xml")
 """Kinds that websites and older programs call .doc, and that Word opens under that name."""
 SANDBOX: Final = (sys.executable, "-m", "documents.sandbox")
+VISIBLE: Final = (sys.executable, "-m", "documents.sandbox.visible")
 SANDBOX_TIMEOUT: Final = 40  # seconds; the process itself limits its processor time
 NOTES: Final[dict[str, Promise]] = {
     "deleted_text": _(
@@ -118,10 +120,19 @@ def extract_text(data: bytes, filename: str) -> ExtractedText:
     return ExtractedText(text, paragraphs, words, tuple(notes), kind, rows, pieces, unstruck)
 
 
-def _parse(data: bytes) -> dict[str, Any]:
-    """The answer of `documents.sandbox`. Raises a FileRefused."""
+def extract_blocks(data: bytes) -> tuple[Block, ...]:
+    """Return the paragraphs, tables and pictures that an uploaded file shows. It takes and raises as `extract_text`."""
+    answer = _parse(data, VISIBLE)
+    if "blocks" not in answer:
+        answer = _parse(_convert(data, str(answer["kind"])), VISIBLE)
+    return blocks_from(answer.get("blocks", ()))
+
+
+def _parse(data: bytes, process: tuple[str, ...] | None = None) -> dict[str, Any]:
+    """The answer of `documents.sandbox`, or of another process. Raises a FileRefused."""
+    command = (*isolation.isolated(), *(process or SANDBOX))
     try:
-        status, output = isolation.run((*isolation.isolated(), *SANDBOX), stdin=data, seconds=SANDBOX_TIMEOUT)
+        status, output = isolation.run(command, stdin=data, seconds=SANDBOX_TIMEOUT)
     except TimeoutError as error:
         raise TooDemanding from error
     if status != 0:  # ended by its limits

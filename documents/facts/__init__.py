@@ -21,6 +21,7 @@ from documents.facts.after import (
 )
 from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet, CommendationNotice
 from documents.facts.base import NOT_ISSUED, DeputyRow, Letter, OfDeputy, Office, OfRound, Paper, Round, Slot, slots_of
+from documents.facts.collection import ReportCollection
 from documents.facts.comment_outline import CommentOutline
 from documents.facts.count import (
     PAPER,
@@ -91,7 +92,7 @@ from documents.facts.planning import (
     OpenItem,
     ScheduleRow,
 )
-from documents.facts.report import DutyReport, Line, ReportCollection, lines_of
+from documents.facts.report import DutyReport, Line, lines_of
 from documents.facts.review import InvestigationReport, RatingRounds, RoundsRow
 from documents.facts.suggestions import (
     AnnualFigures,

@@ -7,7 +7,7 @@ from documents.facts.meeting import OfMeeting
 from documents.placeholder import P
 from documents.statements.parts import enumerated
 from documents.statements.proceedings import hearing_of, in_writing
-from documents.statements.substance import NO_DUTY, Cited, DutyTotals, duty_done
+from documents.statements.substance import NO_DUTY, Cited, DutyTotals, duty_done, with_quotations
 
 RULED_LINES = ("＿" * 25,) * 3  # for the leader's pen
 
@@ -74,8 +74,8 @@ class CommentOutline(OfMeeting):
             name=speaker.name,
             post=speaker.post,
             counts=tuple(str(counts[column]) for column in self.count_columns),
-            example=cited.example,
-            shortcoming=cited.shortcoming,
+            example=with_quotations(cited.example, cited.example_passages),
+            shortcoming=with_quotations(cited.shortcoming, cited.shortcoming_passages),
             votes=(votes,) * len(self.vote_column),
         )
 

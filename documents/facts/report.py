@@ -4,8 +4,7 @@ import re
 from dataclasses import dataclass
 from typing import Annotated
 
-from documents.characters import PAGE_TO_COME
-from documents.facts.base import ByDeputy, OfRound
+from documents.facts.base import ByDeputy
 from documents.placeholder import P
 from documents.spelling import any_spelling
 
@@ -105,29 +104,18 @@ class DutyReport(ByDeputy):
         return greeting, rest
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
-class BoundReport:
-    """One report of a collection."""
-
-    name: Annotated[str, P("姓名", "deputy")]
-    post: Annotated[str, P("单位职务", "employer and job title; may be empty")]
-    salutation: Annotated[str, P("开头称呼", "deputy's own greeting; otherwise the standard one")]
-    lines: Annotated[tuple[Line, ...], P("正文", "the paragraphs with their levels")]
-
-    @property
-    def page(self) -> Annotated[str, P("页码", "its first page; empty in an office's own template")]:
-        return PAGE_TO_COME
+def is_title(line: str) -> bool:
+    """Whether this line ends the title of a report, as “市人大代表述职报告” does."""
+    return bool(_TITLE.fullmatch(_squeezed(line)))
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
-class ReportCollection(OfRound):
-    """述职报告汇编: a cover, the contents, and each report from a new page."""
+def is_greeting(line: str) -> bool:
+    """Whether this line begins by addressing the audience."""
+    return bool(_GREETING.match(line))
 
-    reports: Annotated[tuple[BoundReport, ...], P("各篇报告", "the reports in order")]
 
-    @property
-    def title(self) -> Annotated[str, P("汇编名称", "title of the collection")]:
-        return f"{self.round.year}年{self.round.deputies}述职报告汇编"
+def is_date(line: str) -> bool:
+    return bool(_DATE.fullmatch(_squeezed(line)))
 
 
 def is_closing(line: str) -> bool:

@@ -7,7 +7,7 @@ from itertools import accumulate
 from documents.characters import PAGE_TO_COME
 from documents.layout.word_file import field
 
-CHAPTER = '<w:pStyle w:val="Title9704"/><w:pageBreakBefore/>'
+CHAPTER = re.compile(r'<w:pStyle w:val="Title9704"/>(?:<w:keep\w+/>)*<w:pageBreakBefore/>')
 _PLACE_OF_A_NUMBER = re.compile(rf"(<w:t(?: [^>]*)?>){PAGE_TO_COME}(</w:t></w:r>)")
 _FIRST_PARAGRAPH = re.compile("</w:pPr>(.*?)</w:p>")
 
@@ -21,7 +21,7 @@ def with_page_numbers(parts: Sequence[str], pages: Sequence[int]) -> str:
     references: list[str] = []
     joined = [cover]
     for part, first_page in zip(others, accumulate(pages[1:], initial=1), strict=False):
-        if CHAPTER not in part:
+        if not CHAPTER.search(part):
             joined.append(part)
             continue
         number = len(references) + 1

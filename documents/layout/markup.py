@@ -8,7 +8,6 @@
 : 出席：…            a list of people in a 纪要
 & a paragraph of the text that stays on the page of what follows it
 -- a new page         == the end of a cover, which has no page number
-#> a chapter's title, on a new page; the contents give those pages (see contents.py)
 [table 8 20 20]      column widths in parts; then rows, cells divided by ¦, then [end]
 [head] a ¦ b         a heading row, repeated on every page
 [row 20] a ¦ <b      a row at least 20 mm high; < left-aligned, 3× covers three columns, // new line,
@@ -21,7 +20,7 @@ import re
 from dataclasses import dataclass, field
 
 _PREFIXES = {
-    "##": "Subtitle", "#1": "Heading1", "#2": "Heading2", "%": "FormTitle", "#": "Title9704", "#>": "Chapter",
+    "##": "Subtitle", "#1": "Heading1", "#2": "Heading2", "%": "FormTitle", "#": "Title9704",
     ">": "Addressee", "=": "Centered",
     "~~": "Date9704", "~": "Signature9704", "+": "Attachment", "!": "AttachmentMark", "--": "Break", "==": "Cover",
     "``": "Digest", "->": "NoteRight", "-": "Note", "[card]": "NameCard", "[plate]": "NamePlate", "^": "Stage",

@@ -71,7 +71,7 @@ def fit_pages(document: str, page: Page, pitch: int, *, above: int = 0, below: i
         _fitted(part, page, above if number == 1 else 0, below if number == len(parts) else 0)
         for number, part in enumerate(parts, 1)
     ]
-    if CHAPTER in document:
+    if CHAPTER.search(document):
         fitted = [with_page_numbers(fitted, [_pages_of(part, page, pitch) for part in fitted])]
     return "".join((document[:begin], *fitted, document[end:]))
 

@@ -1,5 +1,6 @@
 """Builds the Word file of a template from its wording (see markup.py)."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import lru_cache
 from itertools import accumulate
@@ -37,7 +38,7 @@ def build_word_file(text: str) -> bytes:
 
 
 # an invisible paragraph behind a table: Word joins adjacent tables, and requires a paragraph at the end
-_SEPARATOR = '<w:p><w:pPr><w:spacing w:line="20" w:lineRule="exact"/></w:pPr></w:p>'
+SEPARATOR = '<w:p><w:pPr><w:spacing w:line="20" w:lineRule="exact"/></w:pPr></w:p>'
 
 
 def _separator(blocks: list[Block], index: int) -> str:
@@ -45,7 +46,7 @@ def _separator(blocks: list[Block], index: int) -> str:
     block = blocks[index]
     if not (isinstance(block, Table) and _needs_separator(blocks, index)):
         return ""
-    return _SEPARATOR.replace("<w:pPr>", "<w:pPr><w:keepNext/>") if block.rows[-1].keep else _SEPARATOR
+    return SEPARATOR.replace("<w:pPr>", "<w:pPr><w:keepNext/>") if block.rows[-1].keep else SEPARATOR
 
 
 def _needs_separator(blocks: list[Block], index: int) -> bool:
@@ -134,8 +135,6 @@ def _paragraph(paragraph: Paragraph, page: Page, *, keep: bool) -> str:
         return '<w:p><w:r><w:br w:type="page"/></w:r></w:p>'
     if paragraph.style == "Cover":  # ends here, and bears no page number
         return f"<w:p><w:pPr>{section(replace(page, footers=()))}</w:pPr></w:p>"
-    if paragraph.style == "Chapter":
-        return _p("Title9704", paragraph.text, "<w:pageBreakBefore/>")
     new_page = "<w:pageBreakBefore/>" if paragraph.style == "AttachmentMark" else ""
     space = "" if page.grid or paragraph.style not in _TITLE_STYLES else _SPACE_BELOW
     return _p(paragraph.style, paragraph.text, ("<w:keepNext/>" if keep or paragraph.keep else "") + new_page + space)
@@ -157,18 +156,27 @@ def _p(style: str, text: str, layout: str = "") -> str:
 
 
 def _table(table: Table, page: Page, *, keep: bool) -> str:
-    edges = [round(page.text_width * part / sum(table.widths)) for part in accumulate(table.widths)]
-    widths = [right - left for left, right in zip([0, *edges], edges, strict=False)]
+    widths = column_widths(table.widths, page)
+    rows = "".join(_row(row, widths, table.size, keep=keep or row.keep) for row in table.rows)
+    return table_xml(widths, rows, ruled=table.ruled)
+
+
+def column_widths(shares: Sequence[float], page: Page) -> list[int]:
+    """Share the text width out among the columns of a table."""
+    edges = [round(page.text_width * part / sum(shares)) for part in accumulate(shares)]
+    return [right - left for left, right in zip([0, *edges], edges, strict=False)]
+
+
+def table_xml(widths: Sequence[int], rows: str, *, ruled: bool = True) -> str:
+    """Return a table in the house style around the XML of its rows."""
     grid = "".join(f'<w:gridCol w:w="{width}"/>' for width in widths)
     rules = "".join(f'<w:{side} w:val="single" w:sz="4" w:space="0" w:color="auto"/>' for side in _SIDES)
-    borders = f"<w:tblBorders>{rules}</w:tblBorders>" if table.ruled else ""
+    borders = f"<w:tblBorders>{rules}</w:tblBorders>" if ruled else ""
     return (
-        f'<w:tbl><w:tblPr><w:tblW w:w="{edges[-1]}" w:type="dxa"/><w:jc w:val="center"/>'
+        f'<w:tbl><w:tblPr><w:tblW w:w="{sum(widths)}" w:type="dxa"/><w:jc w:val="center"/>'
         f'{borders}<w:tblLayout w:type="fixed"/>'
         '<w:tblCellMar><w:left w:w="57" w:type="dxa"/><w:right w:w="57" w:type="dxa"/></w:tblCellMar></w:tblPr>'
-        f"<w:tblGrid>{grid}</w:tblGrid>"
-        + "".join(_row(row, widths, table.size, keep=keep or row.keep) for row in table.rows)
-        + "</w:tbl>"
+        f"<w:tblGrid>{grid}</w:tblGrid>{rows}</w:tbl>"
     )
 
 

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from datetime import date
 
 from documents.facts import CommentOutline, DeputyRow, DutyReport, Paper, ReportCollection, Round
+from documents.facts.collection import BoundReport, ListedReport
 from documents.facts.comment_outline import Speaker
-from documents.facts.report import BoundReport
 from documents.statements.substance import Cited, DutyTotals, Substance
 
 
@@ -24,5 +24,11 @@ def hearing(shared: Round, title: str, day: date, deputies: Sequence[DeputyRow],
         substance=Substance(cited=(Cited(first.name, "推动两个村通了自来水", "到边远村走访偏少"),)),
         demands=("一是多到群众中去。二是提高建议质量，跟踪办理结果。",),
     )
-    bound = BoundReport(name=first.name, post=first.post, salutation=report.salutation, lines=report.lines)
-    return outline, ReportCollection(round=shared, made_on=None, reports=(bound,))
+    bound = BoundReport(
+        number=1, name=first.name, post=first.post, salutation=report.salutation, lines=report.lines, text=report.text
+    )
+    contents = (
+        ListedReport(name=first.name, post=first.post),
+        *(ListedReport(name=row.name, post=row.post, is_on_paper=True) for row in deputies[1:2]),
+    )
+    return outline, ReportCollection(round=shared, made_on=None, reports=(bound,), contents=contents)

@@ -8,6 +8,7 @@ import io
 import json
 import math
 import sys
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 from typing import Final
@@ -51,6 +52,23 @@ def remove_position(data: bytes) -> Answer:
         pages = [_fresh(frame, LONGEST_SIDE_OF_PAGE) for frame in frames]
         kind, ending = {"TIFF": ("TIFF", "tif"), "PNG": ("PNG", "png")}.get(taken.format or "", ("JPEG", "jpg"))
         return {"ending": ending}, _saved(pages, kind)
+
+
+def as_shown(data: bytes, crop: Sequence[float], turns: Sequence[Image.Transpose]) -> bytes:
+    """Return a JPEG of the part of a picture that a document shows.
+
+    `crop` holds the shares that are cut off at the left, top, right and bottom.
+    """
+    with _opened(data, (*FORMATS, "GIF", "BMP", "TIFF")) as taken:
+        left, top, right, bottom = crop
+        taken.draft("RGB", (round(LONGEST_SIDE / (1 - left - right)), round(LONGEST_SIDE / (1 - top - bottom))))
+        width, height = taken.size
+        part = taken.crop((width * left, height * top, width * (1 - right), height * (1 - bottom)))
+        small = _reduced(part, max(max(part.size) // LONGEST_SIDE, 1))
+    small.thumbnail((LONGEST_SIDE, LONGEST_SIDE))
+    for turn in turns:
+        small = small.transpose(turn)
+    return _saved([small], "JPEG")
 
 
 def _opened(data: bytes, formats: tuple[str, ...]) -> Image.Image:

@@ -94,7 +94,7 @@ class TextExtractor:
             self._joined = []
 
     def _blocks(self, parent: Element) -> None:
-        for child in _versions(parent):
+        for child in shown_children(parent):
             if child.tag == "w.p":
                 self._read_paragraph(child)
             elif child.tag == "w.tr" and _tracked(child.find("w.trPr"), "w.del"):
@@ -124,15 +124,19 @@ class TextExtractor:
         self._joined += self._line
         self._paragraph, self._line = before
         if not _tracked(paragraph.find("w.pPr/w.rPr"), "w.del"):  # else Word joins it with the next paragraph
-            label, text = self._numbering.next_label(paragraph) or _saved_label(paragraph), "".join(self._joined)
-            if struck := "".join(piece for piece in self._joined if isinstance(piece, _Struck)).strip():
-                rest = "".join(piece for piece in self._joined if not isinstance(piece, _Struck))
-                self.uncounted["struck_text"].append(struck)
-                self.unstruck.append((len(self.paragraphs), label + rest))
-            self.paragraphs.append(label + text if text.strip() else text)
+            self._end_paragraph(paragraph, self._numbering.next_label(paragraph) or _saved_label(paragraph))
             self._joined = []
         for box in boxes:
             self._box(box)
+
+    def _end_paragraph(self, _paragraph: Element, label: str) -> None:
+        """Add the pieces that were gathered as one paragraph. `label` is its automatic number."""
+        text = "".join(self._joined)
+        if struck := "".join(piece for piece in self._joined if isinstance(piece, _Struck)).strip():
+            rest = "".join(piece for piece in self._joined if not isinstance(piece, _Struck))
+            self.uncounted["struck_text"].append(struck)
+            self.unstruck.append((len(self.paragraphs), label + rest))
+        self.paragraphs.append(label + text if text.strip() else text)
 
     def _box(self, box: Element) -> None:
         outer, self._fields = self._fields, Fields(box)
@@ -142,7 +146,7 @@ class TextExtractor:
         self._fields = outer
 
     def _inline(self, parent: Element, boxes: list[Element]) -> None:
-        for child in _versions(parent):
+        for child in shown_children(parent):
             if child.tag == "w.r":
                 self._run(child, boxes)
             elif child.tag == "w.sdt" or child.tag in TRANSPARENT:
@@ -159,14 +163,17 @@ class TextExtractor:
             self.add_special("hidden_text", ["".join(words.text or "" for words in run.iter("w.t"))])
             return
         self._is_struck = self._styles.strikes(run, self._paragraph)
-        for child in _versions(run):
+        for child in shown_children(run):
             if child.tag in SHAPES:
-                self.uncounted["word_art"] += [art.get("string", "") for art in child.iter(WORD_ART)]
-                boxes.extend(_text_boxes(child))
+                self._shape(child, boxes)
             elif child.tag in SIGNS:
                 self._add(SIGNS[child.tag])
             elif reader := self._in_runs.get(child.tag):
                 reader(child)
+
+    def _shape(self, shape: Element, boxes: list[Element]) -> None:
+        self.uncounted["word_art"] += [art.get("string", "") for art in shape.iter(WORD_ART)]
+        boxes.extend(_text_boxes(shape))
 
     def _add(self, text: str) -> None:
         if self._fields.shows:
@@ -204,20 +211,20 @@ def _tracked(properties: Element | None, mark: str) -> bool:
     return properties is not None and properties.find(mark) is not None
 
 
-def _versions(parent: Element) -> Iterator[Element]:
+def shown_children(parent: Element) -> Iterator[Element]:
     """The children; of alternative versions (mc:AlternateContent) only the one that Word shows."""
     for child in parent:
         if child.tag == "mc.AlternateContent":
             for version in child:
                 if version.tag == "mc.Fallback" or UNDERSTOOD.issuperset(version.get("Requires", "?").split()):
-                    yield from _versions(version)
+                    yield from shown_children(version)
                     break
         else:
             yield child
 
 
 def _text_boxes(shape: Element) -> Iterator[Element]:
-    for child in _versions(shape):
+    for child in shown_children(shape):
         if child.tag == "w.txbxContent":
             yield child
         else:

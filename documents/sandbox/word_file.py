@@ -43,16 +43,34 @@ ORDINARY_NOTE = (None, "normal")
 """Notes of other types are the lines that separate the notes from the page."""
 
 
+class WordParts:
+    """The main part of a .docx, and the parts that it names. Opening refuses a file with active content."""
+
+    def __init__(self, package: Package) -> None:
+        self.package = package
+        self.main = _main_part(package)
+        self.related = relations(package, self.main)
+        _refuse_active_content(package, self.related)
+        self.bodies = _parsed(package, self.main).findall("w.body")
+        styles = self.first("styles")
+        self.styles = Styles(styles)
+        self.numbering = Numbering(_numbering(package, self.related), styles)
+
+    def first(self, kind: str) -> Element | None:
+        """Return the first part that is related under this kind, such as `footnotes`."""
+        return _first(self.package, self.related, kind)
+
+    def notes(self, kind: str) -> dict[str, Element]:
+        """Return the `footnotes` or the `endnotes` by their IDs."""
+        root = self.first(kind)
+        listed = root if root is not None else ()
+        return {note.get("w.id", ""): note for note in listed if note.get("w.type") in ORDINARY_NOTE}
+
+
 def read_word_file(package: Package, read_inserted: Callable[[bytes], Content] | None = None) -> Content:
     """The paragraphs are the body, then the cited notes. `read_inserted` reads a file that is kept inside this one."""
-    main = _main_part(package)
-    related = relations(package, main)
-    _refuse_active_content(package, related)
-    data = package.part(main)
-    if data is None:
-        raise FileError("reading.damaged")
-    styles_part = _first(package, related, "styles")
-    styles = Styles(styles_part)
+    parts = WordParts(package)
+    related, styles = parts.related, parts.styles
     chunks = {relation.id: relation.target for relation in related if relation.kind == "aFChunk"}
 
     def inserted(relation_id: str) -> Content:
@@ -61,14 +79,12 @@ def read_word_file(package: Package, read_inserted: Callable[[bytes], Content] |
             raise FileError("reading.external", address="altChunk")
         return read_inserted(chunk)
 
-    body = TextExtractor(styles, Numbering(_numbering(package, related), styles_part), inserted)
-    root = parse(data)
-    for child in root:
-        if child.tag == "w.body":
-            body.read(child)
+    body = TextExtractor(styles, parts.numbering, inserted)
+    for child in parts.bodies:
+        body.read(child)
     paragraphs = body.paragraphs
     for kind, cited in (("footnotes", body.footnotes), ("endnotes", body.endnotes)):
-        notes = _notes(_first(package, related, kind), cited, styles, body)
+        notes = _notes(parts.notes(kind), cited, styles, body)
         body.add_special(kind, notes)
         paragraphs += notes
     for relation in related:
@@ -134,10 +150,7 @@ def _first(package: Package, found: list[Relation], kind: str) -> Element | None
     return None
 
 
-def _notes(root: Element | None, cited: list[str], styles: Styles, body: TextExtractor) -> list[str]:
-    by_id = {
-        note.get("w.id", ""): note for note in (root if root is not None else ()) if note.get("w.type") in ORDINARY_NOTE
-    }
+def _notes(by_id: dict[str, Element], cited: list[str], styles: Styles, body: TextExtractor) -> list[str]:
     extractor = TextExtractor(styles)
     for number in dict.fromkeys(cited):
         if number in by_id:

@@ -18,14 +18,17 @@ _ASPECTS = {
     "学习培训": "培训",
 }
 _NAMED_ASPECTS = 3
+_INNER_QUOTES = str.maketrans("“”‘’", "‘’“”")  # a quotation inside a quotation (GB/T 15834-2011, 4.7.3.4)
 
 
 class Cited(NamedTuple):
-    """What the office took from one deputy's report. Either text may be empty."""
+    """What the office typed about one deputy, and the passages that it marked in the deputy's report."""
 
     name: str
     example: str = ""
     shortcoming: str = ""
+    example_passages: tuple[str, ...] = ()
+    shortcoming_passages: tuple[str, ...] = ()
 
 
 class Substance(NamedTuple):
@@ -52,16 +55,34 @@ def _open_ended(text: str) -> str:
 
 
 def _closed(text: str) -> str:
-    return text if text.endswith(("？", "！", "?", "!", "。”")) else f"{text}。"
+    return text if text.endswith(("？", "！", "?", "!", "。”", "！”", "？”")) else f"{text}。"
+
+
+def quotations(passages: Iterable[str]) -> str:
+    """Return the passages word for word, each in quotation marks, as a whole sentence."""
+    quoted = "".join(f"“{' '.join(text.split()).strip('，、；').translate(_INNER_QUOTES)}”" for text in passages)
+    is_closed = quoted.rstrip("”’").endswith(("。", "？", "！", "?", "!"))
+    return quoted if is_closed or not quoted else f"{quoted}。"
+
+
+def with_quotations(typed: str, passages: Iterable[str]) -> str:
+    """Return what the office typed, followed by what it marked. It is for a place where the name already stands."""
+    quoted = quotations(passages)
+    return _closed(_open_ended(typed)) + quoted if typed and quoted else typed or quoted
 
 
 def examples(shared: Round, cited: Iterable[Cited]) -> str:
-    """Return a sentence for each deputy with an example. One that names the deputy stands as it was typed."""
+    """Return the sentences of each deputy with an example.
+
+    A typed one that names the deputy stands as it was typed. Marked passages are quoted as the deputy's own words.
+    """
     sentences = []
-    for name, example, _shortcoming in cited:
-        if text := _open_ended(example):
-            who = "" if name.partition("（")[0] in text else name + shared.words.title
-            sentences.append(_closed(who + text))
+    for row in cited:
+        deputy = row.name + shared.words.title
+        if text := _open_ended(row.example):
+            sentences.append(_closed(text if row.name.partition("（")[0] in text else deputy + text))
+        if row.example_passages:
+            sentences.append(f"{deputy}在述职报告中说：{quotations(row.example_passages)}")
     return "".join(sentences)
 
 

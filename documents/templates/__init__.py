@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 
 from documents import zipping
-from documents.facts import KINDS, PAPERS, Paper
+from documents.facts import KINDS, PAPERS, Paper, ReportCollection
 from documents.facts.base import ByDeputy
 from documents.layout.house_style import STANDARD, HouseStyle
 from documents.layout.letter_frame import add_frame, margins_of
@@ -21,6 +21,7 @@ from documents.layout.name_cards import in_font
 from documents.layout.page import CARDS, PAGES, Page
 from documents.layout.pagination import fit_pages
 from documents.layout.properties import CORE, core_properties, title_in
+from documents.layout.whole_reports import ReportSetter
 from documents.layout.word_file import build_word_file, styled_parts
 from documents.templates.compiler import Compiler
 from documents.templates.errors import ErrorKind, InvalidTemplate, Location, NotATemplate, TemplateError
@@ -72,6 +73,10 @@ class Template:
             message = f"template of {self.kind} filled with {type(paper).__name__}"
             raise TypeError(message)
         written = {name: _render(content, paper) for name, content in self.parts if not isinstance(content, bytes)}
+        setter = None
+        if isinstance(paper, ReportCollection):
+            setter = ReportSetter(self._styles())
+            written[MAIN] = setter.with_reports(written[MAIN], paper.styled_reports())
         if not self.is_standard:
             written = {name: xml and repaired(xml, number) for number, (name, xml) in enumerate(written.items())}
         is_framed = paper.letter.number and NUMBER not in self.used
@@ -86,10 +91,15 @@ class Template:
         if CORE in written:
             issuer = "" if isinstance(paper, ByDeputy) else paper.round.issuer
             written[CORE] = core_properties(title_in(written[MAIN]) or KINDS[self.kind].name, issuer)
-        return zipping.pack(
-            (name, styled.get(name, content) if isinstance(content, bytes) else written[name].encode())
+        parts = {
+            name: styled.get(name, content) if isinstance(content, bytes) else written[name].encode()
             for name, content in self.parts
-        )
+        }
+        return zipping.pack((setter.with_pictures(parts) if setter else parts).items())
+
+    def _styles(self) -> str:
+        styles = dict(self.parts).get("word/styles.xml")
+        return styles.decode(errors="replace") if isinstance(styles, bytes) else ""
 
 
 # Conditions leave empty runs behind, which show up as noise when Word compares two versions.

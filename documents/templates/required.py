@@ -9,7 +9,7 @@ REQUIRED: dict[str, tuple[str, ...]] = {
     "meeting_notice": ("会议日期", "会议地点"),
     "invitation": ("受邀人员", "会议日期", "会议地点"),
     "duty_report": ("正文",),
-    "report_collection": ("各篇报告", "正文"),
+    "report_collection": ("各篇报告", "报告原文|正文"),
     "agenda": ("议程",),
     "host_script": ("述职代表|口头述职代表|述职主持词|主持程序",),
     "sign_in_sheet": ("参会人员",),

@@ -9,7 +9,6 @@ from documents.statements.feedback import opinions
 from documents.statements.parts import numbered
 from documents.statements.substance import Cited, examples
 from evaluation.cycle.meeting.attendees.guests import guests_in
-from evaluation.cycle.report.citing import sentences_in
 
 
 def test_a_part_that_only_gives_a_count_joins_what_stands_before_it():
@@ -32,9 +31,18 @@ def test_an_example_names_its_deputy_once():
     assert examples(sample("agenda").round, cited) == "陈立新代表建成市场。今年，许丽娟走访了6所学校。"
 
 
-def test_a_reports_sentences_are_offered_without_their_numbers_and_their_own_subject():
-    report = "各位委员：\n一、成绩\n今年，我修了桥。我县通了路。\n二、差距\n一是我走访少；二是建议少。\n请予评议。"
-    assert sentences_in(report) == (["今年，修了桥", "我县通了路"], ["走访少", "建议少"])
+@pytest.mark.parametrize(
+    ("passages", "quoted"),
+    [
+        (["今年我推动修通了通村公路3.2公里。"], "“今年我推动修通了通村公路3.2公里。”"),
+        (["我母亲住院期间，我也没有缺席会议"], "“我母亲住院期间，我也没有缺席会议”。"),
+        (["村民老周说：“路通了。我出门方便了！”"], "“村民老周说：‘路通了。我出门方便了！’”"),
+        (["我修了桥。", "走访46户；"], "“我修了桥。”“走访46户”。"),
+    ],
+)
+def test_a_marked_passage_is_quoted_word_for_word_with_the_deputys_name(passages, quoted):
+    cited = [Cited("白玉山", example_passages=tuple(passages))]
+    assert examples(sample("agenda").round, cited) == f"白玉山代表在述职报告中说：{quoted}"
 
 
 @pytest.mark.parametrize(

@@ -115,11 +115,17 @@ def counts(clerk):
 
 
 def gives_substance(clerk):
-    """She ticks one example, and types the main opinion and the leader's demands, once for all papers."""
+    """She marks one example, and types the main opinion and the leader's demands, once for all papers."""
     clerk.presses("本次会议的纪要、信息等文书")
     clerk.presses("撰写和预览", within=clerk.page.locator("tr", has_text="会议纪要"))
     clerk.page.locator("summary", has_text=HEARD[0]).click()
-    clerk.chooses("推动建成城南农贸市场")
+    writing = clerk.page.url
+    clerk.presses("到报告中标记", within=clerk.page.locator("details", has_text=HEARD[0]))
+    clerk.page.locator("[data-passage]", has_text="推动建成城南农贸市场").select_text()
+    clerk.page.locator(".passage #new-remark").wait_for()
+    clerk.page.get_by_role("button", name="标为履职事例").click()
+    clerk.page.get_by_role("button", name="取消标记").wait_for()
+    clerk.page.goto(writing)
     fills(clerk, {"主要意见": PROBLEM, "领导要求": DEMANDS}).presses("保存")
     summary = text_of(downloads(clerk, "下载此稿（Word）"))
     assert [words for words in ("陆文彬", PROBLEM, DEMANDS) if words not in summary] == [], summary

@@ -21,9 +21,17 @@ def test_what_is_ticked_once_stands_in_the_next_paper(settings, tmp_path, desk, 
     clerk.opens(county.votes().page("meeting_summary"))
     deputy = clerk.page.locator("details", has_text="陈立新")
     deputy.locator("summary").click()
-    deputy.get_by_label("推动建成城南农贸市场").check()
+    clerk.looks().presses("到报告中标记", within=deputy)
+    clerk.page.locator("[data-passage]", has_text="农贸市场").select_text()
+    clerk.page.locator(".passage #new-remark").wait_for()
+    clerk.looks().page.get_by_role("button", name="标为履职事例").click()
+    clerk.page.get_by_role("button", name="取消标记").wait_for()
+    clerk.looks().opens(county.page("meeting_summary"))
+    deputy.locator("summary").click()
     clerk.chooses(PROBLEM).writes("领导要求", DEMANDS).looks().presses("保存并预览").sees(f"主要意见是：{PROBLEM}")
-    clerk.presses("述职评议工作报告").sees("陈立新代表推动建成城南农贸市场").sees(f"作点评，要求：{DEMANDS}")
+    clerk.presses("述职评议工作报告").sees("陈立新代表在述职报告中说：“我推动建成城南农贸市场。”").sees(
+        f"作点评，要求：{DEMANDS}"
+    )
 
 
 @pytest.mark.parametrize("size", ["desk", "phone"])

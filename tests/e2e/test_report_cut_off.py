@@ -92,7 +92,7 @@ def test_a_remark_leads_from_the_passage_to_its_revision(people: People, desk: O
     assessment = report_handed_in(people)
     leader = desk(people.colleague).opens(f"/reports/{assessment.code}/review/")
     leader.page.get_by_text("走访外出务工的选民还不够。").first.select_text()
-    expect(leader.page.get_by_label("针对哪一段")).to_have_value("走访外出务工的选民还不够。")
+    expect(leader.page.get_by_label("要标记的文字")).to_have_value("走访外出务工的选民还不够。")
     leader.writes("意见内容", "请写明准备怎么改进。")
     leader.page.get_by_role("button", name="添加这条意见").click()
     expect(leader.page.locator(".passage .remark").filter(has_text="请写明准备怎么改进")).to_be_visible()

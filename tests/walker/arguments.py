@@ -79,6 +79,7 @@ from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.transitions import UNLIST
 from evaluation.cycle.report import actions as report
 from evaluation.cycle.report.models import PassageRemark
+from evaluation.cycle.report.queries import citations
 from evaluation.cycle.result.models import VoterRemark
 from evaluation.cycle.result.raised.actions import reword_raised
 from evaluation.cycle.result.raised.comments import add_comments
@@ -401,6 +402,9 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         },
         report.remove_remark: {
             "remark": lambda row: getattr(PassageRemark.objects.filter(version__report=row).last(), "pk", 0)
+        },
+        report.remove_citation: {
+            "remark": lambda row: getattr(citations().filter(version__report=row).last(), "pk", 0)
         },
         report.resolve_remark: {"remark": 0},
         tally_actions.correct_tally: {"sheet": _sheet, "corrects": lambda row: getattr(row.tallies.last(), "pk", 0)},

@@ -48,6 +48,7 @@ from evaluation.cycle.report.errors import (
     NoSuchPassage,
     NotAnExtension,
     NoTextInScan,
+    NothingToQuote,
     NothingWritten,
     OverLimit,
     QuestionsLeft,
@@ -66,15 +67,17 @@ from evaluation.cycle.report.models import (
     ReportVersion,
 )
 from evaluation.cycle.report.outline import without_headings
-from evaluation.cycle.report.queries import REVISION_OWED
+from evaluation.cycle.report.queries import REVISION_OWED, citations
 from evaluation.cycle.report.questions import questions_in, without_questions
 from evaluation.cycle.report.quotes import find_quote
-from evaluation.cycle.report.states import ReportState
+from evaluation.cycle.report.states import MarkKind, ReportState
 from evaluation.cycle.report.transitions import (
     ACCEPT,
     ADD_ORIGINAL,
+    CITE,
     EXTEND,
     REMARK,
+    REMOVE_CITATION,
     REMOVE_ORIGINAL,
     REMOVE_REMARK,
     RESOLVE,
@@ -142,7 +145,7 @@ def return_report(
     Raises RemarksNeeded unless there is a general comment, a passage comment or a missing content item.
     """
     version = handed_in(report)
-    if not remarks.strip() and not missing and not version.passage_remarks.exists():
+    if not remarks.strip() and not missing and not version.passage_remarks.filter(kind=MarkKind.COMMENT).exists():
         raise RemarksNeeded
     _review(version, by, accepted=False, remarks=remarks.strip(), missing=sorted(missing))
     report.accepted, report.draft = None, version.text
@@ -219,6 +222,43 @@ def handed_in(report: DutyReport) -> ReportVersion:
     return report.versions.filter(submitted=True).latest("number")
 
 
+@atomic_action
+def mark_passage(*, report: DutyReport, kind: str, quote: str, by: Membership, text: str = "") -> PassageRemark:
+    """Mark a passage for a comment, as an example or as a shortcoming. Only a comment has a `text`."""
+    if kind == MarkKind.COMMENT:
+        return remark_on_passage(report=report, quote=quote, text=text, by=by)
+    return cite_passage(report=report, quote=quote, kind=kind, by=by)
+
+
+@atomic_action
+def unmark_passage(*, report: DutyReport, remark: int, by: Membership) -> None:
+    """Remove a comment, an example or a shortcoming."""
+    is_citation = citations().filter(version__report=report, pk=remark).exists()
+    remove = remove_citation if is_citation else remove_remark
+    remove(report=report, remark=remark, by=by)
+
+
+@action(CITE)
+def cite_passage(
+    *, report: DutyReport, quote: str, by: Membership, kind: str = MarkKind.EXAMPLE
+) -> Logged[PassageRemark]:
+    """Mark a passage as an example or a shortcoming, for the office's papers to quote. Raises NothingToQuote."""
+    version = handed_in(report)
+    passage = find_quote(quote, version.text)
+    if not passage or kind not in {MarkKind.EXAMPLE, MarkKind.SHORTCOMING}:
+        raise NothingToQuote
+    earlier = citations().filter(version__report=report, kind=kind, quote=passage).first()
+    citation = earlier or version.passage_remarks.create(kind=kind, quote=passage, by=by)
+    return Logged(citation, {"version": version.number})
+
+
+@action(REMOVE_CITATION)
+def remove_citation(*, report: DutyReport, remark: int, by: Membership) -> Logged[None]:
+    """Stop quoting a passage."""
+    citations().filter(version__report=report, pk=remark).delete()
+    return Logged(None)
+
+
 @action(REMARK)
 def remark_on_passage(*, report: DutyReport, quote: str, text: str, by: Membership) -> Logged[PassageRemark]:
     """Comment on a passage of the submitted version. The deputy sees it when the report is returned.
@@ -237,7 +277,7 @@ def remark_on_passage(*, report: DutyReport, quote: str, text: str, by: Membersh
 @action(REMOVE_REMARK)
 def remove_remark(*, report: DutyReport, remark: int, by: Membership) -> Logged[None]:
     """Delete a comment before the report is returned."""
-    handed_in(report).passage_remarks.filter(pk=remark).delete()
+    handed_in(report).passage_remarks.filter(pk=remark, kind=MarkKind.COMMENT).delete()
     return Logged(None)
 
 
@@ -252,14 +292,20 @@ def resolve_remark(*, report: DutyReport, remark: int, resolved: bool, by: Membe
 # -- The original files of reports, stored at submission or added afterwards.
 
 
+READ_ORIGINAL = "report.read_original"
+
+
 def keep_original(version: ReportVersion, *, name: str, data: bytes, is_added: bool = False) -> ReportOriginal:
-    """Store a version's original file, unchanged. The caller must have checked permissions."""
+    """Store a version's original file, unchanged, and queue its reading. The caller has checked permissions."""
     path = PurePath(name.replace("\\", "/"))  # a name from a zip includes its folder
     ending = path.suffix.lower() if path.suffix[1:].isalnum() and path.suffix.isascii() else ""
     original = ReportOriginal(report=version.report, name=path.name[-120:], is_added=is_added)
     original.file.save(f"{version.report.assessment.code}-{version.number}{ending[:6]}", ContentFile(data))
     version.original = original
     version.save(update_fields=["original"])
+    congress = version.report.assessment.plan.congress_id
+    key = f"{READ_ORIGINAL}:{original.pk}"
+    jobs.enqueue(kind=READ_ORIGINAL, key=key, congress_id=congress, facts={"original": original.pk})
     return original
 
 

@@ -5,8 +5,9 @@ from functools import partial
 
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.registry import Entry, Offer, deputy_papers, plan_papers
+from evaluation.cycle.report.collection import printable_reports, report_collection
 from evaluation.cycle.report.models import DutyReport
-from evaluation.cycle.report.papers import duty_report, handed_in, report_collection, version_of_record
+from evaluation.cycle.report.papers import duty_report, version_of_record
 
 
 @deputy_papers.register(order=10)
@@ -21,5 +22,5 @@ def accepted_report(assessment: Assessment) -> Iterator[Offer]:
 
 @plan_papers.register(order=25)
 def all_reports(plan: Plan) -> Iterator[Entry]:
-    if plan.is_about_deputies and handed_in(plan).exists():
+    if plan.is_about_deputies and printable_reports(plan).exists():
         yield Entry("report_collection", "report_collection", "", partial(report_collection, plan))

@@ -1,35 +1,35 @@
-"""The sentences of a report from which the office takes an example or a shortcoming. Pure functions."""
+"""The passages of reports that the office marked for its papers."""
 
-import re
-from typing import NamedTuple
+from collections.abc import Iterable
 
-from documents.facts.report import PLAIN, is_closing, lines_of
-from documents.statements.headings import POINT_NUMBER
+from evaluation.base.core.pages.per_page import once_per_page
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.report.papers import handed_in
+from evaluation.cycle.report.queries import citations
+from evaluation.cycle.report.quotes import find_quote
 
-_SENTENCE = re.compile(r"[^。！？；]+(?:[。！？；]”?|$)")
-_OF_SHORTCOMINGS = re.compile("不足|差距|短板|存在的?(?:主要)?问题")
-_OWN_SUBJECT = re.compile("(?:^|(?<=[，：]))(?:我|本人)(?![们的国省市县区镇乡村校院局]|公司|单位)")
-
-
-class Sentences(NamedTuple):
-    """`shortcomings`: those in a part or paragraph that speaks of any. `deeds`: all others."""
-
-    deeds: list[str]
-    shortcomings: list[str]
+Passages = dict[tuple[str, str], tuple[str, ...]]  # by the code of the assessment, and the kind of the mark
 
 
-def sentences_in(report: str) -> Sentences:
-    """Return the sentences as another's paper can quote them: without their numbers, and without 我."""
-    sentences, heading = Sentences([], []), ""
-    for line in lines_of(report):
-        if line.level != PLAIN:
-            heading = line.text if line.first or not _OF_SHORTCOMINGS.search(heading) else heading
-        elif re.search("[。！？；]", line.text) and not is_closing(line.text):
-            listed = sentences.shortcomings if _OF_SHORTCOMINGS.search(heading + line.text) else sentences.deeds
-            quoted = (_quoted(sentence) for sentence in _SENTENCE.findall(line.text))
-            listed.extend(sentence for sentence in quoted if sentence and sentence not in listed)
-    return sentences
+@once_per_page
+def marked_passages(plan: Plan) -> Passages:
+    """Return what papers quote: the marked passages that still stand in their reports, in the reports' order."""
+    marks: dict[str, dict[str, list[str]]] = {}
+    rows = citations().filter(version__report__assessment__plan=plan)
+    for code, kind, quote in rows.values_list("version__report__assessment__code", "kind", "quote"):
+        marks.setdefault(code, {}).setdefault(kind, []).append(quote)
+    if not marks:
+        return {}
+    passages: Passages = {}
+    for version in handed_in(plan).filter(report__assessment__code__in=marks).select_related("report__assessment"):
+        code = version.report.assessment.code
+        for kind, quotes in marks[code].items():
+            passages[code, kind] = _found_in(version.text, quotes)
+    return passages
 
 
-def _quoted(sentence: str) -> str:
-    return _OWN_SUBJECT.sub("", POINT_NUMBER.sub("", sentence.strip())).rstrip("。；")
+def _found_in(text: str, quotes: Iterable[str]) -> tuple[str, ...]:
+    """Return the quotes that stand in the text. One that is part of another is not quoted twice."""
+    standing = {find_quote(quote, text) for quote in quotes} - {""}
+    longest = (quote for quote in standing if not any(quote in other for other in standing - {quote}))
+    return tuple(sorted(longest, key=text.index))

@@ -73,6 +73,14 @@ class NoSuchPassage(Refusal):
     now = _("Select the passage or choose a paragraph from the list, then enter your comment.")
 
 
+class NothingToQuote(Refusal):
+    code = "report.nothing_to_quote"
+    status = 422
+    what = _("Nothing was marked.")
+    why = _("An example or a shortcoming is a passage of the report, word for word.")
+    now = _("Select words in the text or choose a paragraph from the list, then mark it again.")
+
+
 class NotAnExtension(Refusal):
     code = "report.not_an_extension"
     what = _("The new deadline must be after the current one (%(due_on)s).")

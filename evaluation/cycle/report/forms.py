@@ -117,9 +117,9 @@ class HandInForm(forms.Form):
 
 
 class RemarkForm(forms.Form):
-    """A remark about one passage: a paragraph from the list, or words selected in the text."""
+    """Marks one passage: a paragraph from the list, or words selected in the text. The button gives the kind."""
 
-    quote = LongTextField(label=_("Passage to comment on"), widget=forms.Select, required=False)
+    quote = LongTextField(label=_("Passage to mark"), widget=forms.Select, required=False)
     about_passage = LongTextField(
         label=_("Comment text"), help_text=READERS_OF_COMMENTS, widget=forms.Textarea(attrs={"rows": 2}), required=False
     )

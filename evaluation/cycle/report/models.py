@@ -9,7 +9,7 @@ from evaluation.base.core.models import Recording, Todo
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import Participation, Stage
-from evaluation.cycle.report.states import DRAFT_TODO, REVISE_TODO, ReportState
+from evaluation.cycle.report.states import DRAFT_TODO, REVISE_TODO, MarkKind, ReportState
 from voting.models.packed import StoredText
 
 
@@ -88,6 +88,21 @@ class ReportOriginal(models.Model):
         return self.name
 
 
+class OriginalContent(models.Model):
+    """What the sandbox read in an original for the collected reports. It is stored because reading takes seconds."""
+
+    original = models.OneToOneField(ReportOriginal, models.CASCADE, primary_key=True, related_name="content")
+    blocks = models.JSONField(default=list)  # as `documents.blocks.blocks_from` takes them
+    is_joined = models.BooleanField()  # false if the file could not be read, or shows nothing
+    has_gaps = models.BooleanField(default=False)  # a chart or a picture could not be taken
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.original)
+
+
 class ReportVersion(StoredText):
     """A snapshot of the text, with Word-compatible word counts."""
 
@@ -120,9 +135,14 @@ class ReportVersion(StoredText):
 
 
 class PassageRemark(models.Model):
-    """A reviewer's comment on a passage. The deputy sees it once the report is returned."""
+    """A marked passage.
+
+    The deputy sees a reviewer's comment once the report is returned. An example or a shortcoming is a *citation*: it
+    has no `text`, and the office's papers quote it.
+    """
 
     version = models.ForeignKey(ReportVersion, models.PROTECT, related_name="passage_remarks")
+    kind = models.CharField(max_length=12, choices=MarkKind, default=MarkKind.COMMENT, db_default="comment")
     quote = models.TextField()  # the exact passage, used to locate it in a revised text
     text = models.CharField(max_length=500)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
@@ -133,7 +153,11 @@ class PassageRemark(models.Model):
         ordering = ["pk"]
 
     def __str__(self) -> str:
-        return self.text
+        return self.text or self.quote
+
+    @property
+    def is_comment(self) -> bool:
+        return self.kind == MarkKind.COMMENT
 
 
 class ReportReview(models.Model):

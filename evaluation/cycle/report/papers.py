@@ -1,10 +1,8 @@
-"""Data for the duty report document, and for all reports in one."""
+"""Data for the duty report document."""
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from documents.facts import DutyReport as DutyReportPaper
-from documents.facts import ReportCollection
-from documents.facts.report import BoundReport
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.days import day_of
 from evaluation.cycle.plan.papers.facts import about, period_words, round_of
@@ -51,29 +49,16 @@ def duty_report(report: DutyReport, version: ReportVersion | None = None) -> Dut
     )
 
 
-def handed_in(plan: Plan) -> QuerySet[ReportVersion]:
+def handed_in(plan: Plan, *, with_paper: bool = False) -> QuerySet[ReportVersion]:
     """Return each report's accepted text, or the last that was submitted, in the order of the plan's list.
 
-    A report that was returned, or came on paper, has none.
+    A report that was returned has none. One that came on paper is left out, unless `with_paper` is set.
     """
     later = ReportVersion.objects.filter(report=OuterRef("report"), submitted=True, pk__gt=OuterRef("pk"))
     is_last = Q(report__accepted=None, submitted=True) & ~Q(Exists(later))
     versions = ReportVersion.objects.filter(
         Q(report__accepted=F("pk")) | is_last, report__assessment__in=taking_part(plan)
     )
-    with_text = versions.filter(report__state__in=(ReportState.SUBMITTED, ReportState.ACCEPTED)).exclude(on_paper=True)
-    return with_text.order_by("report__assessment__order", "report__assessment")
-
-
-def report_collection(plan: Plan) -> ReportCollection:
-    """述职报告汇编."""
-    shared, greeting, reports = round_of(plan), voters_of(plan.congress, rules_of(plan)).greeting, []
-    for version in handed_in(plan).select_related("report__assessment__mandate__deputy"):
-        subject = version.report.assessment.subject
-        report = DutyReportPaper(
-            round=shared, made_on=None, deputy=subject.plain_name, period="", text=version.text, greeting=greeting
-        )
-        reports.append(
-            BoundReport(name=subject.plain_name, post=subject.post, salutation=report.salutation, lines=report.lines)
-        )
-    return ReportCollection(round=shared, made_on=None, reports=tuple(reports))
+    versions = versions.filter(report__state__in=(ReportState.SUBMITTED, ReportState.ACCEPTED))
+    listed = versions if with_paper else versions.exclude(on_paper=True)
+    return listed.order_by("report__assessment__order", "report__assessment")

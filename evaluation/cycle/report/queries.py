@@ -15,8 +15,8 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.relations import of, reader
 from evaluation.cycle.report.from_records import VerifiedRecord
 from evaluation.cycle.report.hooks import COUNTED_WORK
-from evaluation.cycle.report.models import DutyReport, ReportReview
-from evaluation.cycle.report.states import ReportState
+from evaluation.cycle.report.models import DutyReport, PassageRemark, ReportReview
+from evaluation.cycle.report.states import MarkKind, ReportState
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.queries import verified
 
@@ -30,6 +30,11 @@ def reports() -> QuerySet[DutyReport]:
     return DutyReport.objects.select_related(
         "assessment__plan__congress", "assessment__mandate__deputy", "assessment__group"
     )
+
+
+def citations() -> QuerySet[PassageRemark]:
+    """Return the passages that are marked as examples or shortcomings."""
+    return PassageRemark.objects.exclude(kind=MarkKind.COMMENT)
 
 
 def owing_revision(assessments: Collection[int]) -> set[int]:

@@ -6,6 +6,14 @@ from django.utils.translation import gettext_lazy as _
 DRAFT_TODO, REVISE_TODO = "report.draft", "report.revise"  # the kinds of the to-dos of whoever writes a report
 
 
+class MarkKind(TextChoices):
+    """Why a passage of a report is marked."""
+
+    COMMENT = "comment", _("Comment on a passage")
+    EXAMPLE = "example", _("Example of their work")
+    SHORTCOMING = "shortcoming", _("Shortcoming")
+
+
 class ReportState(TextChoices):
     DRAFTING = "drafting", _("Being written")
     SUBMITTED = "submitted", _("Submitted for review")

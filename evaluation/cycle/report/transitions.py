@@ -125,6 +125,10 @@ REMOVE_ORIGINAL = _original(
     locks=["assessment__plan"],
     back=Correction("report.add_original"),
 )
+# The papers that quote a report can be written in a sealed year too.
+_citing = partial(_original, needs=[_not_cancelled], locks=["assessment__plan"])
+CITE = _citing("report.cite_passage", back=Undo("report.remove_citation"))
+REMOVE_CITATION = _citing("report.remove_citation", back=Correction("report.cite_passage"))
 _reviews = ReportReview.objects.filter(version__report=OuterRef("pk"))
 TAKE_BACK_REVIEW = judging(
     "report.take_back_review",

@@ -1,9 +1,10 @@
-"""The job that reads a batch of uploaded reports. An old .doc file takes several seconds."""
+"""The jobs that read uploaded reports. An old .doc file takes several seconds."""
 
 from django.utils import translation
 
-from evaluation.cycle.report.actions import read_files
-from evaluation.cycle.report.models import ReportBatch
+from evaluation.cycle.report.actions import READ_ORIGINAL, read_files
+from evaluation.cycle.report.collection import content_of
+from evaluation.cycle.report.models import ReportBatch, ReportOriginal
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.work import Work
 
@@ -14,4 +15,12 @@ def read(work: Work) -> Ending | None:
     if batch is not None:  # None if a newer batch has replaced it
         with translation.override(work.facts["language"]):
             read_files(batch=batch, progress=work.progress)
+    return None
+
+
+@runner(READ_ORIGINAL, style=Style.LONG)
+def read_original(work: Work) -> Ending | None:
+    """Read a report's tables and pictures now, so that nobody waits for it when downloading the collected reports."""
+    if original := ReportOriginal.objects.filter(pk=work.facts["original"]).first():
+        content_of(original)
     return None

@@ -25,6 +25,7 @@ from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.rectification.models import Evidence
 from evaluation.cycle.report.models import ReportOriginal
+from evaluation.cycle.report.queries import citations
 
 
 @action(DESTROY)
@@ -51,6 +52,7 @@ def destroy_material(
         originals = ReportOriginal.objects.filter(report__assessment__plan=plan)
         attached |= {row: KINDS["duty_report"].name for row in originals if row not in attached}
         plan.report_batches.all().delete()
+        citations().filter(version__report__assessment__plan=plan).delete()
     gone = {retention_class, *destroyed_classes(plan)}
     supplements = [each for each in supplements_of(plan).exclude(file="") if gone.issuperset(each.retention_classes)]
     what = [f"{paper.file_name} {paper.sha256}" for paper in papers]

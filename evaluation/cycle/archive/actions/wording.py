@@ -23,6 +23,7 @@ from evaluation.cycle.archive.transitions import GIVE_UP_TEMPLATE, TAKE_TEMPLATE
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parties import upward_addressee
+from evaluation.cycle.report.queries import citations
 
 # -- Typing the sections of a paper that need judgement.
 
@@ -62,6 +63,7 @@ def type_sections(*, plan: Plan, key: str, texts: Mapping[str, str | None], by: 
 def type_substance(*, plan: Plan, meeting: Meeting, texts: Texts, by: Membership) -> Logged[Plan]:
     """Save these examples, shortcomings and main opinions of a meeting. An empty text removes one.
 
+    An example or a shortcoming takes the place of the passages that were marked as such, which its box showed.
     Raises NoSuchSection, OwnCase, TextTooLong.
     """
     entry = next(of_meeting(meeting), None)
@@ -71,6 +73,8 @@ def type_substance(*, plan: Plan, meeting: Meeting, texts: Texts, by: Membership
     check_replacing(by, plan, entry)
     for (code, section), typed in texts.items():
         key = key_of(code)
+        if section in {EXAMPLE, SHORTCOMING}:
+            citations().filter(version__report__assessment__code=code, kind=section).delete()
         if text := _tidied(typed, is_line=section in {EXAMPLE, SHORTCOMING}):
             plan.typed_sections.update_or_create(
                 key=key, section=section, defaults={"kind": KEPT_AS[section], "text": text}

@@ -11,10 +11,12 @@ from evaluation.base.core.texts import bare
 from evaluation.cycle.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.cycle.meeting.papers.minutes import for_the_record
 from evaluation.cycle.meeting.states import MeetingState, RemarkKind
-from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.report.citing import Passages, marked_passages
+from evaluation.cycle.report.states import MarkKind
 from evaluation.cycle.result.raised.gathering import Raised, RaisedState, about_nobody, everything_raised
 
-EXAMPLE, SHORTCOMING = "example", "shortcoming"  # about a deputy
+EXAMPLE, SHORTCOMING = MarkKind.EXAMPLE.value, MarkKind.SHORTCOMING.value  # about a deputy
 TICKED, OPINIONS = "ticked", "opinions"  # about a meeting: keys of what was raised, and the office's own words
 # the paper with whose class of retention each is destroyed
 KEPT_AS = {EXAMPLE: "duty_report", SHORTCOMING: "duty_report", TICKED: "comment_summary", OPINIONS: "comment_summary"}
@@ -68,24 +70,33 @@ def _printable(raised: Raised) -> str:
     return raised.title or raised.wording
 
 
+def cited_from(about: Assessment, texts: Texts, passages: Passages) -> Cited:
+    """Return what was typed about one deputy, and what is marked in the deputy's report."""
+    return Cited(
+        name=about.subject.name,
+        example=texts.get((about.code, EXAMPLE), ""),
+        shortcoming=texts.get((about.code, SHORTCOMING), ""),
+        example_passages=passages.get((about.code, EXAMPLE), ()),
+        shortcoming_passages=passages.get((about.code, SHORTCOMING), ()),
+    )
+
+
 def substance_of(plan: Plan, meeting_code: str = "") -> Substance:
     """Return it for one meeting, or for all. A ticked opinion follows its wording, and goes if it is set aside."""
     texts = dict(stored_texts(plan))
     next_steps = texts.pop((NEXT_STEPS["key"], NEXT_STEPS["section"]), "")
-    if not texts:
+    passages = marked_passages(plan)
+    if not (texts or passages):
         return Substance(next_steps=next_steps)
     meetings = [meeting for meeting in meetings_heard(plan) if meeting_code in {"", meeting.code}]
     agenda = AgendaItem.objects.filter(meeting__in=meetings).order_by("meeting__starts_at", "meeting", "order")
     subjects = list(dict.fromkeys(item.assessment for item in agenda.select_related("assessment__mandate__deputy")))
-    cited = (
-        Cited(about.subject.name, texts.get((about.code, EXAMPLE), ""), texts.get((about.code, SHORTCOMING), ""))
-        for about in subjects
-    )
+    cited = (cited_from(about, texts, passages) for about in subjects)
     ticked = {key for meeting in meetings for key in texts.get((meeting.code, TICKED), "").split()}
     said = what_was_said([about.pk for about in subjects], [plan.pk]) if ticked else ()
     typed = (line for meeting in meetings for line in texts.get((meeting.code, OPINIONS), "").splitlines())
     return Substance(
-        cited=tuple(row for row in cited if row.example or row.shortcoming),
+        cited=tuple(row for row in cited if row != Cited(row.name)),
         opinions=_each_once([*(row.words for row in said if row.key in ticked), *typed]),
         next_steps=next_steps,
     )

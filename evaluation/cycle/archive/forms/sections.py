@@ -1,15 +1,16 @@
 """The boxes beside a paper: those that all papers share, and the paper's own."""
 
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.db import transaction
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
-from documents.facts import Paper
+from documents.facts import Paper, Round
 from documents.forms.limits import LongTextField
+from documents.statements.substance import examples, with_quotations
 from evaluation.base.core.texts import bare
 from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.models import Membership
@@ -22,6 +23,7 @@ from evaluation.cycle.archive.filing.substance import (
     TICKED,
     Said,
     Texts,
+    cited_from,
     stored_texts,
     what_was_said,
 )
@@ -33,11 +35,11 @@ from evaluation.cycle.meeting.queries import agenda_of
 from evaluation.cycle.meeting.states import SpeechKind
 from evaluation.cycle.meeting.transitions import ADD_SPEECH
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.report.citing import sentences_in
+from evaluation.cycle.report.citing import marked_passages
 from evaluation.cycle.report.papers import handed_in
+from evaluation.cycle.report.states import MarkKind
 
 LONGEST_LINE = 120  # as the title of a news item
-LONGEST_EXAMPLE = 500
 YEARS_STEPS = "years_steps"
 
 
@@ -53,11 +55,12 @@ def _ticks(label: str, choices: list[tuple[str, str]], ticked: list[str] | None 
 
 @dataclass(frozen=True, slots=True)
 class DeputyBoxes:
-    """`chosen`: what is stored about the deputy, for the line that unfolds the boxes."""
+    """`chosen`: what the boxes hold, for the line that unfolds them. `report`: its code, if it has a text to mark."""
 
     name: str
     chosen: str
     fields: list[forms.BoundField]
+    report: str
 
     @property
     def has_errors(self) -> bool:
@@ -79,9 +82,11 @@ class SectionsForm(forms.Form):
         self.subjects: list[Assessment] = []
         self.speeches: dict[str, Speech | None] = {}
         self.stored = stored_texts(plan) if paper.tells_substance else {}
+        self.shown = dict(self.stored)
+        self.with_report: set[int] = set()
         if meeting:
             self.subjects = [item.assessment for item in agenda_of(meeting)]
-            self._ask_examples()
+            self._ask_examples(cast("Round", paper.round))
             self._ask_opinions(meeting)
             self._ask_demands(meeting, by)
         if paper.tells_substance and key != "upward":
@@ -93,21 +98,22 @@ class SectionsForm(forms.Form):
             size = {"rows": 2, "longest": LONGEST_LINE} if section.is_line else {"rows": 6 if text else 3}
             self.fields[section.key] = _box(label, text, **size)
 
-    def _ask_examples(self) -> None:
+    def _ask_examples(self, shared: Round) -> None:
+        """A box shows marked passages as the papers quote them, so what the clerk edits is what was printed."""
         if not self.plan.is_about_deputies:
             return
         versions = handed_in(self.plan).filter(report__assessment__in=self.subjects)
-        reports = {version.report.assessment_id: version.text for version in versions.select_related("report")}
-        labels = {
-            EXAMPLE: (_("Example of their work"), _("Add to the example from the report")),
-            SHORTCOMING: (_("Shortcoming"), _("Add to the shortcoming from the report")),
-        }
+        self.with_report = set(versions.values_list("report__assessment", flat=True))
+        passages = marked_passages(self.plan)
         for about in self.subjects:
-            for section, sentences in zip(labels, sentences_in(reports.get(about.pk, "")), strict=True):
-                name, text = f"{section}-{about.code}", self.stored.get((about.code, section), "")
-                self.fields[name] = _box(labels[section][0], text, rows=2, longest=LONGEST_EXAMPLE)
-                if offered := [sentence for sentence in sentences if self.is_bound or sentence not in text]:
-                    self.fields[f"{name}-add"] = _ticks(labels[section][1], list(zip(offered, offered, strict=True)))
+            cited = cited_from(about, self.stored, passages)
+            texts = {
+                EXAMPLE: examples(shared, [cited]) if cited.example_passages else cited.example,
+                SHORTCOMING: with_quotations(cited.shortcoming, cited.shortcoming_passages),
+            }
+            for section, text in texts.items():
+                self.shown[about.code, section] = text
+                self.fields[f"{section}-{about.code}"] = _box(MarkKind(section).label, text, rows=3 if text else 2)
 
     def _ask_opinions(self, meeting: Meeting) -> None:
         ticked = self.stored.get((meeting.code, TICKED), "").split()
@@ -147,9 +153,11 @@ class SectionsForm(forms.Form):
     def deputies(self) -> list[DeputyBoxes]:
         rows = []
         for about in self.subjects:
-            chosen = (self.stored.get((about.code, section)) for section in (EXAMPLE, SHORTCOMING))
+            chosen = (self.shown.get((about.code, section)) for section in (EXAMPLE, SHORTCOMING))
             fields = [self[name] for name in self.fields if about.code in name]
-            rows += [DeputyBoxes(about.subject.name, " / ".join(filter(None, chosen)), fields)] * bool(fields)
+            report = about.code if about.pk in self.with_report else ""
+            if fields:
+                rows.append(DeputyBoxes(about.subject.name, " / ".join(filter(None, chosen)), fields, report))
         return rows
 
     @property
@@ -178,11 +186,9 @@ class SectionsForm(forms.Form):
             texts = {(meeting.code, OPINIONS): sent[OPINIONS], (meeting.code, TICKED): "\n".join(sent.get(TICKED, ()))}
         for about in self.subjects:
             for section in (EXAMPLE, SHORTCOMING):
-                name = f"{section}-{about.code}"
-                text = sent.get(name, self.stored.get((about.code, section), ""))
-                added = [sentence for sentence in sent.get(f"{name}-add", ()) if sentence not in text]
-                texts[about.code, section] = "；".join(filter(None, (text.rstrip("。；"), *added))) if added else text
-        return {place: text for place, text in texts.items() if text != self.stored.get(place, "")}
+                if (name := f"{section}-{about.code}") in sent:
+                    texts[about.code, section] = sent[name]
+        return {place: text for place, text in texts.items() if text != self.shown.get(place, "")}
 
 
 def _save_demands(meeting: Meeting, speech: Speech | None, text: str, by: Membership) -> None:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from evaluation.cycle.report.models import DutyReport, PassageRemark
 from evaluation.cycle.report.quotes import find_quote
+from evaluation.cycle.report.states import MarkKind
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +56,8 @@ def remarks_to_answer(report: DutyReport) -> list[RemarkToAnswer]:
 
     Resolved comments from earlier returns are omitted.
     """
-    returned = PassageRemark.objects.filter(version__report=report, version__reviews__accepted=False).distinct()
+    comments = PassageRemark.objects.filter(version__report=report, kind=MarkKind.COMMENT)
+    returned = comments.filter(version__reviews__accepted=False).distinct()
     last = max((remark.version_id for remark in returned), default=None)
     lines = [
         RemarkToAnswer(remark, find_quote(remark.quote, report.text))

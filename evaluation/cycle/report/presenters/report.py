@@ -26,7 +26,7 @@ from evaluation.cycle.plan.todos import last_day
 from evaluation.cycle.report.actions import length_refusal, questions_left
 from evaluation.cycle.report.errors import OverLimit, QuestionsLeft, UnderMinimum
 from evaluation.cycle.report.hooks import OWN_RESULTS
-from evaluation.cycle.report.models import DutyReport, ReportOriginal, ReportReview, ReportVersion
+from evaluation.cycle.report.models import DutyReport, PassageRemark, ReportOriginal, ReportReview, ReportVersion
 from evaluation.cycle.report.outline import ContentLine, missing_headings, spoken_about
 from evaluation.cycle.report.presenters.passages import Paragraph, RemarkToAnswer, paragraphs, remarks_to_answer
 from evaluation.cycle.report.queries import visible_to
@@ -36,6 +36,7 @@ from evaluation.cycle.report.states import ReportState
 from evaluation.cycle.report.transitions import (
     ACCEPT,
     ADD_ORIGINAL,
+    CITE,
     EXTEND,
     RETURN,
     SAVE,
@@ -300,9 +301,19 @@ class ReportPage:
 
     @cached_property
     def paragraphs(self) -> list[Paragraph]:
-        """The submitted version with its comments."""
+        """The submitted version with its comments. Whoever may cite it also sees the examples and shortcomings."""
         version = self.handed_in
-        return paragraphs(version.text, list(version.passage_remarks.select_related("by__user"))) if version else []
+        if version is None:
+            return []
+        marks = PassageRemark.objects.filter(version__report=self.report).select_related("by__user")
+        shown = [mark for mark in marks if (mark.version_id == version.pk if mark.is_comment else self.citable)]
+        return paragraphs(version.text, shown)
+
+    @cached_property
+    def citable(self) -> bool:
+        """Whether this reader may mark examples and shortcomings."""
+        may_cite = self.plan.is_about_deputies and self.report.state in CITE.within and CITE.role_may(self.reader)
+        return may_cite and allowed(self.reader, CITE, self.report)
 
     @property
     def receipt_facts(self) -> list[tuple[str, object]]:

@@ -1,14 +1,16 @@
 """Read-only report views."""
 
 from django.db.models import Exists, OuterRef
-from django.http import HttpResponse
+from django.http import HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404, render
+from django.utils.functional import SimpleLazyObject
 from django.views.decorators.http import require_safe
 
 from evaluation.base.core.tables import render_list
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.cycle.report.compare import compare
+from evaluation.cycle.report.forms import RemarkForm
 from evaluation.cycle.report.models import writing_todos
 from evaluation.cycle.report.presenters.report import ReportPage
 from evaluation.cycle.report.queries import visible_to
@@ -20,6 +22,15 @@ def page_of(request: MemberRequest, code: str) -> ReportPage:
     """The report of this assessment as the current user may see it, or 404."""
     report = get_object_or_404(visible_to(request.membership), assessment__code=code)
     return ReportPage(report, request.membership)
+
+
+def marking(page: ReportPage, typed: QueryDict | None = None) -> dict[str, object]:
+    """Return what `report/passages.html` needs. `typed` keeps the passage and the comment after a refusal."""
+
+    def form() -> RemarkForm:
+        return RemarkForm(typed, paragraphs=[paragraph.text for paragraph in page.paragraphs if paragraph.text])
+
+    return {"page": page, "remark": SimpleLazyObject(form)}
 
 
 @require_safe
@@ -36,7 +47,7 @@ def list_reports(request: MemberRequest) -> HttpResponse:
 
 @require_safe
 def report(request: MemberRequest, code: str) -> HttpResponse:
-    return render(request, "report/report.html", {"page": page_of(request, code)})
+    return render(request, "report/report.html", marking(page_of(request, code)))
 
 
 @require_safe

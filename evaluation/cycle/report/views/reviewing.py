@@ -20,11 +20,12 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.todos import last_day
 from evaluation.cycle.report import actions
-from evaluation.cycle.report.forms import AcceptForm, ExtensionForm, RemarkForm, ReviewForm
+from evaluation.cycle.report.forms import AcceptForm, ExtensionForm, ReviewForm
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.report.presenters.report import ReportPage
+from evaluation.cycle.report.states import MarkKind
 from evaluation.cycle.report.transitions import EXTEND, RETURN
-from evaluation.cycle.report.views.reading import page_of
+from evaluation.cycle.report.views.reading import marking, page_of
 
 
 @require_GET
@@ -49,32 +50,44 @@ def _with_recording(request: MemberRequest, page: ReportPage, form: ReviewForm) 
 
 def _facts(request: MemberRequest, page: ReportPage, *, refused: bool) -> dict[str, object]:
     """Template context; keeps the typed comment after a refusal."""
-    paragraphs = [paragraph.text for paragraph in page.paragraphs if paragraph.text]
-    return {"page": page, "remark": RemarkForm(request.POST if refused else None, paragraphs=paragraphs)}
+    return marking(page, request.POST if refused else None)
 
 
 @require_http_methods(["GET", "POST"])
 def remark_on_passage(request: MemberRequest, code: str) -> HttpResponse:
-    """Add or delete a passage comment, preserving the input in the review form."""
+    """Add or remove a mark. The answer is a page with `#passages`, which any page can swap for its own."""
     page = page_of(request, code)
     if request.method == "GET":
         return redirect("review_report", code)
-    typed = {"remarks": request.POST.get("remarks", ""), "missing": request.POST.getlist("missing")}
-    typed |= {name: request.POST[name] for name in FIELDS if name in request.POST}
-    form, taken_back = ReviewForm(initial=typed, report=page.report), request.POST.get("take_back", "")
+    taken_back = request.POST.get("take_back", "")
     try:
         if taken_back.isdecimal():
-            actions.remove_remark(report=page.report, remark=int(taken_back), by=request.membership)
+            actions.unmark_passage(report=page.report, remark=int(taken_back), by=request.membership)
         else:
             _add_remark(request, page)
     except Refusal as refusal:
-        return _review_page(request, page, form, refusal)
-    return _review_page(request, page, form)
+        return _marked_page(request, page, refusal)
+    return _marked_page(request, page)
+
+
+def _marked_page(request: MemberRequest, page: ReportPage, refusal: Refusal | None = None) -> HttpResponse:
+    """Show the review with what was typed in it, if there is one to make; otherwise show the report."""
+    if page.reviewable or (page.returnable and "remarks" in request.POST):
+        typed = {"remarks": request.POST.get("remarks", ""), "missing": request.POST.getlist("missing")}
+        typed |= {name: request.POST[name] for name in FIELDS if name in request.POST}
+        return _review_page(request, page, ReviewForm(initial=typed, report=page.report), refusal)
+    if refusal is None:
+        return redirect(f"{reverse('report', args=[page.assessment.code])}#passages")
+    facts = {**marking(page, request.POST), "refusal": refusal}
+    return render(request, "report/report.html", facts, status=refusal.status)
 
 
 def _add_remark(request: MemberRequest, page: ReportPage) -> None:
     quote, text = (request.POST.get(name, "") for name in ("quote", "about_passage"))
-    actions.remark_on_passage(report=page.report, quote=quote, text=text, by=request.membership)
+    kind = request.POST.get("kind", MarkKind.COMMENT)
+    actions.mark_passage(report=page.report, kind=kind, quote=quote, text=text, by=request.membership)
+    if kind != MarkKind.COMMENT and text.strip():  # a comment that was typed beside it is not lost
+        actions.mark_passage(report=page.report, kind=MarkKind.COMMENT, quote=quote, text=text, by=request.membership)
 
 
 @require_POST

@@ -13,8 +13,8 @@ from evaluation.cycle.opinion.actions.importing import OpinionRow, import_opinio
 from evaluation.cycle.opinion.errors import RowErrors
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.report.actions import save_draft, submit_report
+from evaluation.cycle.report.collection import report_collection
 from evaluation.cycle.report.models import DutyReport
-from evaluation.cycle.report.papers import report_collection
 from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 

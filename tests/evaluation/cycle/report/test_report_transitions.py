@@ -38,6 +38,8 @@ WITHDRAW     insider deputy     | submitted accepted
 RESOLVE      insider deputy     | drafting returned
 REMARK       insider colleague  | submitted
 REMOVE_REMARK insider colleague | submitted
+CITE         insider            | submitted accepted
+REMOVE_CITATION insider         | submitted accepted
 ACCEPT       insider colleague  | submitted
 RETURN       insider colleague  | submitted accepted
 EXTEND       insider colleague  | drafting submitted returned
@@ -58,6 +60,8 @@ GIVEN: dict[str, Callable[[DutyReport], dict[str, Any]]] = {
     "RESOLVE": lambda _: {"remark": 0, "resolved": True},
     "REMARK": lambda report: {"quote": report.text, "text": "请写具体"},
     "REMOVE_REMARK": lambda _: {"remark": 0},
+    "CITE": lambda report: {"quote": actions.handed_in(report).text},
+    "REMOVE_CITATION": lambda _: {"remark": 0},
     "ACCEPT": lambda _: {},
     "TAKE_BACK": lambda _: {},  # only of a recorded submission: see test_on_paper.py
     "TAKE_BACK_REVIEW": lambda _: {"reason": "点错了"},  # only after a review
@@ -77,6 +81,8 @@ DO: dict[str, Callable[..., object]] = {
     "RESOLVE": actions.resolve_remark,
     "REMARK": actions.remark_on_passage,
     "REMOVE_REMARK": actions.remove_remark,
+    "CITE": actions.cite_passage,
+    "REMOVE_CITATION": actions.remove_citation,
     "ACCEPT": actions.accept_report,
     "WAIVE": actions.waive_revision,
     "TAKE_BACK_WAIVER": actions.take_back_waiver,

@@ -84,6 +84,11 @@ class County:
         assert self.clerk.post(self.page(kind), shown | typed).status_code == 302
         return self
 
+    def marks(self, name, kind, quote):
+        address = reverse("remark_on_passage", args=[self.code_of(name)])
+        assert self.clerk.post(address, {"kind": kind, "quote": quote}).status_code in {200, 302}
+        return self
+
     def code_of(self, name):
         return self.plan.assessments.get(mandate__deputy__name=name).code
 

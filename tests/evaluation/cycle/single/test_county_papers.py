@@ -14,7 +14,7 @@ from tests.evaluation.cycle.single.typed import confirming, day, words_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 NAMED = "市人大常委会副主任陆文彬、县委副书记夏清和、各乡镇人大主席"
-EXAMPLE = "陈立新代表推动建成城南农贸市场。"
+EXAMPLE = "陈立新代表在述职报告中说：“我推动建成城南农贸市场。”"
 
 
 @pytest.fixture
@@ -24,10 +24,9 @@ def county(settings, tmp_path):
 
 
 def ticks_all(county):
-    code = county.code_of("陈立新")
-    ticks = {f"example-{code}-add": ["推动建成城南农贸市场"], f"shortcoming-{code}-add": ["走访群众不够经常"]}
+    county.marks("陈立新", "example", "我推动建成城南农贸市场。").marks("陈立新", "shortcoming", "走访群众不够经常")
     opinion = county.key_of_opinion("upward", PROBLEM)
-    return county.writes("upward", **ticks, ticked=[opinion], **{"demands-1": DEMANDS})
+    return county.writes("upward", ticked=[opinion], **{"demands-1": DEMANDS})
 
 
 def record(county, name, kind, year, **facts):
@@ -98,13 +97,23 @@ def test_nothing_is_printed_until_it_is_ticked_and_then_everywhere(county):
     opinion, demands = f"提出的主要意见是：{PROBLEM}。", f"云岭县人大常委会副主任顾长河作点评，要求：{DEMANDS}"
     assert [words in text for text in (report, summary, brief) for words in (opinion, demands)] == [True] * 6
     assert (EXAMPLE in report, EXAMPLE in brief, demands in county.text("meeting_record")) == (True, True, True)
-    assert "陈立新 | 云岭县青山公司经理 | 推动建成城南农贸市场 | 走访群众不够经常 | 25" in outline
+    assert "陈立新 | 云岭县青山公司经理 | “我推动建成城南农贸市场。” | “走访群众不够经常”。 | 25" in outline
     assert (PROBLEM in outline, DEMANDS in outline) == (True, True)
     headings = [line for line in report.splitlines() if line[1:2] == "、"]
     assert headings == ["一、基本情况", "二、代表履职情况", "三、评议和测评情况", "四、结果运用"]
     assert "其中公务员2名、企业负责人4名、事业单位负责人2名、农民1名、专业技术人员3名。" in report
     assert "5名代表获全票满意。" in report
     assert "测评结果作为年度考核和评选优秀代表的重要依据。" in report
+
+
+def test_an_edited_box_is_printed_as_typed_and_a_later_mark_joins_it(county):
+    box = f"example-{county.code_of('陈立新')}"
+    county.sets_up_meeting().votes().marks("陈立新", "example", "我推动建成城南农贸市场。")
+    assert county.clerk.get(county.page("upward")).context["form"][box].value() == EXAMPLE
+    county.writes("upward", **{box: "陈立新代表建成了市场。"})
+    assert ("陈立新代表建成了市场。" in county.text("upward"), "农贸" in county.text("upward")) == (True, False)
+    county.marks("陈立新", "example", "我推动建成城南农贸市场。").writes("upward")
+    assert f"陈立新代表建成了市场。{EXAMPLE}" in county.text("upward")
 
 
 def test_a_ticked_opinion_follows_its_wording_and_goes_when_it_is_set_aside(county):

@@ -52,7 +52,7 @@
     for (const list of document.querySelectorAll("[data-folds]")) list.open = false;
   }
 
-  // the reviewer: selected words are what the remark is about, and its form comes beside them
+  // the reviewer and the office: selected words are the passage to mark, and the form comes beside them
   let waiting;
   document.addEventListener("selectionchange", () => {
     clearTimeout(waiting);

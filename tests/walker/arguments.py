@@ -403,6 +403,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         report.remove_remark: {
             "remark": lambda row: getattr(PassageRemark.objects.filter(version__report=row).last(), "pk", 0)
         },
+        report.cite_passage: {"quote": lambda row: row.text.partition("\n")[0]},
         report.remove_citation: {
             "remark": lambda row: getattr(citations().filter(version__report=row).last(), "pk", 0)
         },

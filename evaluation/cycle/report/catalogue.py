@@ -22,5 +22,5 @@ def accepted_report(assessment: Assessment) -> Iterator[Offer]:
 
 @plan_papers.register(order=25)
 def all_reports(plan: Plan) -> Iterator[Entry]:
-    if plan.is_about_deputies and printable_reports(plan).exists():
+    if plan.is_about_deputies and printable_reports(plan):
         yield Entry("report_collection", "report_collection", "", partial(report_collection, plan))

@@ -1,6 +1,8 @@
 """Data for the collected reports (述职报告汇编): what each uploaded file shows, or else the report's text."""
 
-from django.db.models import Q, QuerySet
+from typing import NamedTuple
+
+from django.db.models import Q
 
 from documents.blocks import Gap, TextBlock, blocks_as_data, blocks_from, without_tables
 from documents.errors import Refusal
@@ -9,6 +11,7 @@ from documents.facts import DutyReport as DutyReportPaper
 from documents.facts import ReportCollection, Round
 from documents.facts.collection import BoundReport, ListedReport
 from evaluation.base.core.forms.scans import is_picture_or_pdf
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import round_of
 from evaluation.cycle.plan.parties import voters_of
@@ -38,14 +41,20 @@ def content_of(original: ReportOriginal) -> OriginalContent:
     return OriginalContent.objects.get_or_create(original=original, defaults=read)[0]
 
 
-def printable_reports(plan: Plan) -> QuerySet[ReportVersion]:
+class PrintableReport(NamedTuple):
+    """The ID of a version, and what its `OriginalContent` says. That is None where no file was read."""
+
+    version: int
+    is_joined: bool | None
+    has_gaps: bool | None
+
+
+@once_per_page
+def printable_reports(plan: Plan) -> list[PrintableReport]:
     """Return the versions that have a text, or a file that is known to show something."""
-    return handed_in(plan, with_paper=True).filter(Q(on_paper=False) | Q(original__content__is_joined=True))
-
-
-def incomplete_reports(plan: Plan) -> QuerySet[ReportVersion]:
-    """Return the versions that the collection prints as text, or without a chart, although they came as a file."""
-    return printable_reports(plan).filter(Q(original__content__is_joined=False) | Q(original__content__has_gaps=True))
+    versions = handed_in(plan, with_paper=True).filter(Q(on_paper=False) | Q(original__content__is_joined=True))
+    rows = versions.values_list("pk", "original__content__is_joined", "original__content__has_gaps")
+    return [PrintableReport(*row) for row in rows]
 
 
 def report_collection(plan: Plan) -> ReportCollection:

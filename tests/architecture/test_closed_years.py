@@ -162,6 +162,7 @@ def given(people: People) -> dict[str, Any]:
         "speech": minutes.meeting.speeches.create(kind="leadership", text="抓好整改。"),
         "remark": Remark.objects.create(agenda_item=minutes, kind="question", text="路灯？", by=people.insider),
         "assessments": [about],
+        "subjects": [other],
         "opinions": [posted.opinion],
         "code": posted.private_code,
         "mandate": people.leader_mandate,

@@ -14,6 +14,7 @@ CHANGED = {
     "station_stationyear.solved": "“resolved” with a reissued code is counted apart",
     "suggestion_suggestion.state": "“resolved” becomes “handling completed” where the reply solved nothing",
     "opinion_opinion.state": "an opinion that counted without anybody having read it waits for the office",
+    "opinion_opinion.is_checked": "no release since 0.7.0 reads it, and SQLite drops it when the table is made anew",
     "archive_finalversion.draft_lines": "what the facts say is worded anew, so that new words are no change of facts",
     "archive_keptcopy.lines": "worded anew for the same reason; the file that left the office stays",
     "archive_keptcopy.names": "gains the names in use that occur in those lines",

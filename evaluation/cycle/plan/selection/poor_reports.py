@@ -59,7 +59,7 @@ def _nearest(plans: Collection[Plan], year: int) -> Plan | None:
 def is_told_as_poor(outcome: Outcome, plan: Plan) -> bool:
     """Return whether a result of this plan is poor, and its deputy has been told."""
     result = outcome.record
-    is_told = result.notified_at is not None or Stage.FEEDBACK in plan.on_paper
+    is_told = result.notified_at is not None or result.state != "graded" or Stage.FEEDBACK in plan.on_paper
     return is_told and is_poor(
         rules_of(plan),
         result.grade,

@@ -119,10 +119,16 @@ class Reader:
         total, better = sum(votes.values()), sum(list(votes.values())[: len(self.record.grades) // 2])
         yield rf"总计{N}票次", total
         yield from ((rf"(?:^|[：、]){name}{N}票次", count) for name, count in votes.items())
-        of = self.box.heads.returned * len(self.box.rows) if self.record.has_rule else total
-        base = "收回票数的" * (of != total)
-        yield rf"（基数{N}）", of
-        yield rf"票次，(?:合计)?占{base}{N}%", rounded(Fraction(100 * better, of), 1).removesuffix(".0")
+        of = self.box.heads.returned * len(self.box.rows)
+        yield rf"按收回票数计，共{N}票次", of
+        yield rf"无效或未投{N}票次", of - total
+        yield rf"票次，(?:合计)?占{N}%", rounded(Fraction(100 * better, of), 1).removesuffix(".0")
+
+    def _with_poor_votes(self) -> int:
+        """Count the subjects who got the lowest grade on more than half of their lines of the returned ballots."""
+        lowest, returned = len(self.record.grades) - 1, self.box.heads.returned
+        rows = (row.values() for row in self.box.rows.values())
+        return sum(2 * sum(line[lowest] for line in lines) > returned * len(lines) for lines in rows)
 
     def _scores_given(self, box: Box, sentence: str) -> object:
         """Of the subjects that the sentence names, or else of all that the text is about."""
@@ -137,6 +143,7 @@ class Reader:
         record = self.record
         listed = len(record.rated if self.text.counted else record.invited)
         yield rf"(?:选出|最多的|超过|前|最多选){N}[名个项]", 1 if self.is_run_off else record.seats
+        yield rf"{N}[名个]\w+的“\w+”票超过收回票数半数", self._with_poor_votes
         yield rf"{N}个等次", len(record.grades)
         yield rf"(?<![第“\d]){N}[名个](?=[^方，、；]*(?:代表|人员|单位|事项|项目))", listed
         yield rf"(?:共|另有\D+|/ ){N}(?:[名个人位](?!方面)|$)", listed

@@ -28,9 +28,9 @@ WITH_VOTERS = ("meeting_notice", "agenda", "host_script", "meeting_summary", "pr
 WITH_THE_WAY = ("result_sheet", "meeting_record")
 WITH_SCORES = ("result_sheet", *MINUTES, "feedback_letter", "result_bulletin", "presidium_report")
 FORMS = ("blank_result_sheet", "tally_sheet")  # empty before the vote, and never archived so
-MADE_AT_SEALING = (
-    "历次测评结果对照表|实施方案.*第2版"  # nobody printed the one; a deferral changes the list in the other
-)
+MADE_AT_SEALING = "历次测评结果对照表|实施方案"  # nobody printed the one; a deferral changes the list in the other
+# only downloaded, and then overtaken: by a deferral, and by the record that the plan was deployed on paper
+OVERTAKEN = ("implementation_plan", "issuing_notice", "mobilisation_notice")
 IN_WORDS = ("票册摘要", "测评情况", "票决情况")  # columns of the archive's results
 
 
@@ -223,11 +223,17 @@ def _short(body: str) -> str:
 def _in_archive(record: Record, played: Played) -> Iterator[str]:
     """Each paper is there as it was handed over, and any other is owned up to; the tables agree with the record."""
     kept = [text for text in played.texts if text.kind != "wall" and (text.counted or text.kind not in FORMS)]
+    kept = [text for text in kept if not (record.absent and text.kind in OVERTAKEN)]
     papers = {name: lines for name, lines in played.sealed.items() if name.endswith(".docx") and "归档目录" not in name}
     yield from (f"archive: lacks {text.kind} as handed over" for text in kept if text.lines not in papers.values())
     handed = {text.lines for text in kept}
     made = [name for name, lines in papers.items() if lines not in handed]
     yield from (f"archive: never handed over: {name}" for name in made if not re.search(MADE_AT_SEALING, name))
+    yield from (
+        f"archive: {name} lists a deputy who was deferred"
+        for name in made
+        if "实施方案" in name and record.absent in "".join(papers[name])
+    )
     tables = {name.rpartition("/")[2]: lines for name, lines in played.sealed.items() if name.endswith(".csv")}
     if (owned := sum("补制" in row for row in tables["归档目录.csv"])) != len(made):
         yield f"archive: {len(made)} papers were made at sealing, and its index says so of {owned}"

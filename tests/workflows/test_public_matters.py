@@ -228,7 +228,7 @@ def test_matters_outlast_the_sealing_and_leave_the_bundle_as_it_is(people):
     office.save(YELLOW, unit="镇供水站", due_on=day(60))
     after_the_meeting(office.plan)
     left = unfinished(Plan.objects.get())
-    assert {"未办结的交办事项1件：饮水（镇供水站）", "反映公共事项、尚未交办的意见1条"} <= set(left.going_on)
+    assert {"未办结的交办事项1件：饮水（镇供水站）", "还有反映公共事项的意见尚未交办"} <= set(left.going_on)
     seal_bundle(plan=Plan.objects.get(), by=office.by)
     run_due()
     bundle = office.plan.bundles.get()

@@ -31,7 +31,7 @@ from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.plan.subjects import subject_name
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification import todos as rectification
-from evaluation.cycle.rectification.matters.queries import public_matters
+from evaluation.cycle.rectification.matters.todos import still_asked
 from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.rectification.queries import OUTSTANDING, with_disputes
 from evaluation.cycle.rectification.states import DONE
@@ -288,13 +288,15 @@ def going_on(plan: Plan, reader: Membership | None = None) -> list[str]:
 
 
 def _open_matters(plan: Plan) -> list[str]:
-    """Return a line that names the public matters that are not done, and one that counts the entries in none."""
-    found = public_matters([plan.pk])
-    rows = [matter.row for matter in found.matters if not matter.is_done]
-    names = dict.fromkeys(f"{row.title}（{row.unit or row.get_state_display()}）" for row in rows)
-    lines = [labelled(_("Assigned matters that are not done (%(count)s)") % {"count": len(rows)}, join_words(names))]
-    loose = [_("Opinions on public matters that are not assigned yet: %(count)s") % {"count": len(found.loose)}]
-    return lines * bool(rows) + loose * bool(found.loose)
+    """Return a line that names the matters that units still have, and one if there are entries that none has."""
+    with_units, has_unassigned = still_asked(plan)
+    lines = []
+    if with_units:
+        names = join_words(dict.fromkeys(f"{title}（{unit}）" for title, unit in with_units))
+        lines.append(labelled(_("Assigned matters that are not done (%(count)s)") % {"count": len(with_units)}, names))
+    if has_unassigned:
+        lines.append(_("Some opinions on public matters are not assigned yet"))
+    return lines
 
 
 def _line(what: object, people: dict[str, date | None]) -> str:

@@ -8,7 +8,7 @@ from evaluation.cycle.plan.papers.registry import Entry, Offer, deputy_papers, p
 from evaluation.cycle.plan.papers.scheme import implementation_plan, issuing_notice
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.rectification.matters.papers import letters_about
-from evaluation.cycle.rectification.matters.queries import public_matters
+from evaluation.cycle.rectification.matters.queries import standing_rows
 from evaluation.cycle.rectification.papers.items import (
     DEEDS,
     open_items_before,
@@ -38,8 +38,7 @@ def ledger(plan: Plan) -> Iterator[Entry]:
 @plan_papers.register(order=51)
 def letters_to_units(plan: Plan) -> Iterator[Entry]:
     """Public matters are handed over whether or not the plan has rectification."""
-    if plan.matters.exclude(handed_on=None).exists():
-        yield from letters_about(plan, public_matters([plan.pk]).matters)
+    return letters_about(plan, standing_rows(plan))
 
 
 @deputy_papers.register(order=40, stage=Stage.RECTIFICATION)

@@ -25,9 +25,9 @@ from evaluation.cycle.result.raised.gathering import Assessments, Raised, Raised
 _STANDS = ~Q(state__in=(OpinionState.SET_ASIDE, RemarkState.WITHHELD))
 
 
-def as_told(assessments: Assessments) -> dict[int, list[Raised]]:
+def as_told(assessments: Assessments, nobody_in: Sequence[int] = ()) -> dict[int, list[Raised]]:
     """Return `everything_raised`, in which what was taken back after a letter keeps that letter's words and nature."""
-    gathered = everything_raised(assessments)
+    gathered = everything_raised(assessments, nobody_in=nobody_in)
     if not (partly := [about for about, entries in gathered.items() if not all(one.is_passed_on for one in entries)]):
         return gathered
     letters = Handover.objects.filter(result__assessment__in=partly).values_list("result__assessment", "told")

@@ -14,7 +14,7 @@ from evaluation.cycle.meeting.states import MeetingState, RemarkKind
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.report.citing import Passages, marked_passages
 from evaluation.cycle.report.states import MarkKind
-from evaluation.cycle.result.raised.gathering import Raised, RaisedState, about_nobody, everything_raised
+from evaluation.cycle.result.raised.gathering import NO_SUBJECT, Raised, RaisedState, everything_raised
 
 EXAMPLE, SHORTCOMING = MarkKind.EXAMPLE.value, MarkKind.SHORTCOMING.value  # about a deputy
 TICKED, OPINIONS = "ticked", "opinions"  # about a meeting: keys of what was raised, and the office's own words
@@ -54,8 +54,8 @@ def what_was_said(assessments: Sequence[int], plans: Sequence[int] = ()) -> list
 
     A question is none, unless it raises a problem or a public matter.
     """
-    gathered = everything_raised(assessments)
-    entries = [*(raised for about in assessments for raised in gathered[about]), *about_nobody(plans)]
+    gathered = everything_raised(assessments, nobody_in=plans)
+    entries = [raised for about in (*assessments, NO_SUBJECT) for raised in gathered[about]]
     opinions = (
         raised for raised in entries if raised.is_problem or raised.is_public or raised.source != RemarkKind.QUESTION
     )

@@ -17,12 +17,12 @@ from evaluation.base.core.models import AuditEvent
 from evaluation.base.core.recording import event_day_error
 from evaluation.base.core.wording import join_words
 from evaluation.cycle.archive.catalogue import find
-from evaluation.cycle.archive.comparing.outdated import compare_copy, watched
 from evaluation.cycle.archive.comparing.uploads import checks_of
+from evaluation.cycle.archive.filing.downloads import standing_downloads
 from evaluation.cycle.archive.filing.finals import current_final
 from evaluation.cycle.archive.forms.archive import UpwardForm
-from evaluation.cycle.archive.letters.issuing import letter_of
-from evaluation.cycle.archive.models import KeptCopy, TypedSection, UpwardReport
+from evaluation.cycle.archive.letters.issuing import letter_of, make_draft
+from evaluation.cycle.archive.models import KeptCopy, Paper, TypedSection, UpwardReport
 from evaluation.cycle.archive.papers.addressee import addressee_of
 from evaluation.cycle.archive.transitions import TYPE_SECTIONS
 from evaluation.cycle.plan.models import Plan
@@ -47,15 +47,20 @@ def _unlike_the_download(plan: Plan, addressee: str) -> Iterator[str]:
     if (letter and letter.number) or current_final(plan.congress, plan, "upward"):
         return
     yield from _overtaken_sections(plan)
-    printed = watched().filter(plan=plan, key="upward", is_sent=False).last()
+    printed = standing_downloads(plan).filter(key="upward").last()
     if addressee and addressee != addressee_of(plan):
         if printed or plan.state != PlanState.RUNNING:  # a sealed year keeps no trace of a download
             words = _(
                 "The text will be made anew for %s and differ from any earlier download. I will send the new one."
             )
             yield words % addressee
-    elif printed and compare_copy(printed):
+    elif printed and printed.paper and _has_changed_since(plan, printed.paper):
         yield _("The records have changed, so the filed text will differ from the download. I will send the new one.")
+
+
+def _has_changed_since(plan: Plan, downloaded: Paper) -> bool:
+    entry = find(plan, "upward")
+    return entry is not None and not make_draft(plan.congress, entry).is_in(downloaded)
 
 
 def _overtaken_sections(plan: Plan) -> Iterator[str]:

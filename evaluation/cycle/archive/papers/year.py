@@ -32,7 +32,7 @@ from evaluation.cycle.archive.papers.joined import joined_meetings, joined_plans
 from evaluation.cycle.archive.papers.names_upward import named_by_choice
 from evaluation.cycle.archive.papers.who_reported import all_on_time, who_reported
 from evaluation.cycle.archive.papers.who_told import who_told
-from evaluation.cycle.archive.papers.year_poor_results import poor_results_among, without_names
+from evaluation.cycle.archive.papers.year_poor_results import without_names
 from evaluation.cycle.archive.papers.year_results import grades_in_words, meetings_with, year_results
 from evaluation.cycle.archive.queries import without_result
 from evaluation.cycle.meeting.models import Remark
@@ -96,11 +96,11 @@ def result_bulletin(plan: Plan, publication: Publication | None = None) -> Resul
         **year_results(plan, results) | (_who_else_reported(plan, results) if unpublished else {}),
         made_on=publication.day if publication else day_of(last.notified_at if last else None),
         unpublished=unpublished,
-        poor=without_names(poor_results_among(plan, results)),
         rule=last.rule_text if last else "",
         use_of_result=rules_of(plan).use_of_result,
         joined=joined_meetings(plan, for_everybody=True),
     )
+    bulletin = replace(bulletin, poor=without_names(bulletin.poor))
     return with_occasion(
         _with_further_ratings(bulletin, plan, results) if flow_has(plan, Stage.RATING_AGAIN) else bulletin, results
     )
@@ -160,7 +160,6 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         on_time=all_on_time(plan),
         scheme=cited_title(plan, year["round"]),
         answered=questions.exclude(answer="").exists(),
-        poor=poor_results_among(plan, results),
         told=len(told),
         letters=sum(map(bool, letters_delivered(plan).values())) if plan.is_review or awaits_first_letter(plan) else 0,
         told_on=told[0] if len(set(told)) == 1 else None,
@@ -243,7 +242,7 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
     counted = GRADES_LEAVING.answer(plan, named)
     # If all private results have the same grade, the summary would reveal that of a deputy named for an open item.
     is_telling = len(counted.private or counted.poor_or_not) == 1 and bool(report.still_open)
-    poor = poor_results_among(plan, results.filter(named))
+    poor = public["poor"]
     if not (is_telling or report.round.decides):
         poor = replace(poor, judged=poor.judged + counted.poor_or_not.total(), unnamed=counted.poor_or_not[True])
     grades = Counter(row.grade for row in public["results"]) + counted.private

@@ -1,8 +1,7 @@
 """The poor results of a year, as facts for its bulletin and its report upward."""
 
+from collections.abc import Sequence
 from dataclasses import replace
-
-from django.db.models import QuerySet
 
 from documents.speaking import in_chinese
 from documents.statements.poor_results import NO_POOR_RESULTS, PoorResult, PoorResults
@@ -17,13 +16,11 @@ from evaluation.cycle.result.grading.poor_results import is_judged_by_votes, is_
 from evaluation.cycle.result.models import Result
 
 
-def poor_results_among(plan: Plan, results: QuerySet[Result]) -> PoorResults:
+def poor_results_among(plan: Plan, rated: Sequence[Result]) -> PoorResults:
     """Return the poor ones among these results, by name. A vote on projects has none."""
     rules = rules_of(plan)
     if is_decision(plan.subjects, rules.ballot):
         return NO_POOR_RESULTS
-    rated = results.select_related("assessment__mandate__deputy").prefetch_related("grades")
-    rated = rated.order_by("assessment__order", "pk")
     named = (
         PoorResult(result.assessment.subject.name, result.grade * (result.grade in poor_grades(rules)), result.is_last)
         for result in rated

@@ -11,6 +11,8 @@ from documents.facts import DeferredRow, GradeCell, ReportedRow
 from documents.facts.words import words_of
 from documents.speaking import in_chinese
 from documents.statements.count import BY_TIMES_TYPED, counting_of, how_counted, how_meetings_counted
+from evaluation.base.core.pages.per_page import once_per_page
+from evaluation.cycle.archive.papers.year_poor_results import poor_results_among
 from evaluation.cycle.archive.queries import off_the_ballot
 from evaluation.cycle.meeting.count.boxes import joint_boxes
 from evaluation.cycle.meeting.count.paper_tables import results_grid
@@ -63,6 +65,7 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
         **_deliveries(plan, meetings, rated),
         "results": _rows(plan, rated),
         "rate_base": rate_base,
+        "poor": poor_results_among(plan, rated),
         "grade_summary": grades_in_words(plan, graded, shared.words.counted),
         "grid": results_grid(named_standings(rated), in_order=True),
         "counted_by_hand": len({result.tally_id for result in rated} - {None}),
@@ -77,6 +80,7 @@ def grades_in_words(plan: Plan, graded: Counter[str], unit: str) -> str:
     return "，".join(f"“{grade}”的{graded[grade]}{unit}" for grade in rules_of(plan).scale if graded[grade])
 
 
+@once_per_page
 def meetings_with(results: QuerySet[Result]) -> list[Meeting]:
     """At which these results were reached. A meeting that is only planned, or was cancelled, was not held."""
     held = Q(poll_code__in=results.exclude(poll_code="").values("poll_code")) | Q(

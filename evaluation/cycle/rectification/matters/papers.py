@@ -1,7 +1,7 @@
 """What goes to a unit: the 交办函 with its list, and the reminder for a chat. Neither names a voter or a deputy."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from functools import partial
 from hashlib import sha256
@@ -12,7 +12,8 @@ from evaluation.base.roster.office import facts_of_office
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import round_of
 from evaluation.cycle.plan.papers.registry import Entry
-from evaluation.cycle.rectification.matters.queries import Matter
+from evaluation.cycle.rectification.matters.queries import Matter, public_matters
+from evaluation.cycle.rectification.models import PublicMatter
 
 
 def letter_key(unit: str, day: date) -> str:
@@ -20,23 +21,21 @@ def letter_key(unit: str, day: date) -> str:
     return "matters-U" + sha256(f"{unit}:{day}".encode()).hexdigest()[:10].upper()
 
 
-def letters_about(plan: Plan, matters: Sequence[Matter]) -> Iterator[Entry]:
+def letters_about(plan: Plan, rows: Iterable[PublicMatter]) -> Iterator[Entry]:
     """Yield a letter for each unit and each day on which it was given some of these matters."""
-    batches: dict[tuple[date, str], list[Matter]] = defaultdict(list)
-    for matter in matters:
-        if matter.row.handed_on:
-            batches[matter.row.handed_on, matter.row.unit].append(matter)
+    batches = sorted({(row.handed_on, row.unit) for row in rows if row.handed_on})
     letters_to = Counter(unit for _day, unit in batches)
-    for (day, unit), listed in sorted(batches.items()):
+    for day, unit in batches:
         about = f"{unit}，{day_words(day)}" if letters_to[unit] > 1 else unit
-        make = partial(_letter, plan, unit, day, listed)
+        make = partial(_letter, plan, unit, day)
         yield Entry(letter_key(unit, day), "matters_letter", about, make, occasion=day_words(day))
 
 
-def _letter(plan: Plan, unit: str, day: date, matters: Sequence[Matter]) -> MattersLetter:
+def _letter(plan: Plan, unit: str, day: date) -> MattersLetter:
     rows = (
         MatterRow(topic=matter.row.topic, wording=matter.wording, villages=matter.villages, due_on=matter.row.due_on)
-        for matter in matters
+        for matter in public_matters([plan.pk]).matters
+        if (matter.row.unit, matter.row.handed_on) == (unit, day)
     )
     return MattersLetter(round=round_of(plan), made_on=day, addressee=unit, rows=tuple(rows))
 

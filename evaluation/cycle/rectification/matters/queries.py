@@ -9,16 +9,26 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import chain
+from typing import NamedTuple
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from evaluation.base.core.free_text.personal_details import without_numbers
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.states import OpinionState
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.rectification.models import MatterEntry, PublicMatter
 from evaluation.cycle.rectification.states import MatterState
-from evaluation.cycle.result.raised.gathering import Origin, Raised, about_nobody, everything_raised, once_each
+from evaluation.cycle.result.raised.gathering import (
+    NO_SUBJECT,
+    PASSED_ON_STATES,
+    Origin,
+    Raised,
+    everything_raised,
+    once_each,
+)
 
 Plans = Sequence[int] | QuerySet[Plan]
 
@@ -119,27 +129,63 @@ def link_field(origin: Origin) -> str:
 
 
 def public_entries(plans: Plans) -> list[Raised]:
-    """Return the entries of these plans that count as public, with one for each subject. Four queries."""
-    gathered = everything_raised(Assessment.objects.filter(plan__in=plans).order_by(), Q(is_public=True))
-    return list(filter(counts_as_public, chain(*gathered.values(), about_nobody(plans))))
+    """Return the entries of these plans that count as public, with one for each subject. Three queries."""
+    subjects = Assessment.objects.filter(plan__in=plans).order_by()
+    gathered = everything_raised(subjects, Q(is_public=True), nobody_in=plans)
+    about_nobody = gathered.pop(NO_SUBJECT, [])
+    return list(filter(counts_as_public, chain(*gathered.values(), about_nobody)))
+
+
+def standing_rows(plan: Plan) -> QuerySet[PublicMatter]:
+    """Return the plan's matters that have not lapsed, by `counts_as_public` in SQL. It reads no entry."""
+    counting = Q(opinion__is_public=True, opinion__state=OpinionState.KEPT, opinion__later_state="")
+    for link in ("remark", "written"):
+        counting |= Q.create([(f"{link}__is_public", True), (f"{link}__state__in", PASSED_ON_STATES)])
+    return plan.matters.filter(Exists(MatterEntry.objects.filter(counting, matter=OuterRef("pk"))))
+
+
+class _Link(NamedTuple):
+    pk: int
+    matter_id: int
+    field: str
+    target: int
+    joint_code: str
+    came_later: bool
+
+
+@once_per_page
+def _rows_and_links(plans: tuple[int, ...] | QuerySet[Plan]) -> tuple[list[PublicMatter], list[_Link]]:
+    """Read the matters of these plans and their links in one query, which gives a matter once for each link."""
+    fields = ("opinion", "remark", "written")
+    joined = PublicMatter.objects.filter(plan__in=plans).annotate(
+        link=F("links"),
+        joint_code=F("links__opinion__joint_code"),
+        came_later=F("links__came_later"),
+        **{f"linked_{field}": F(f"links__{field}") for field in fields},
+    )
+    links = [
+        _Link(row.link, row.pk, field, target, row.joint_code, row.came_later)
+        for row in joined
+        for field in fields
+        if (target := getattr(row, f"linked_{field}"))
+    ]
+    return list(dict.fromkeys(joined)), sorted(links)
 
 
 def public_matters(plans: Plans, raised: Iterable[Raised] | None = None) -> PublicMatters:
-    """Return the matters and the loose public entries of these plans, in at most six queries.
+    """Return the matters and the loose public entries of these plans, in at most four queries.
 
-    A caller who has read all that was raised in them passes it as `raised`, which saves four.
+    A caller who has read all that was raised in them passes it as `raised`, which saves three.
     """
     entries = public_entries(plans) if raised is None else list(filter(counts_as_public, raised))
-    rows = list(PublicMatter.objects.filter(plan__in=plans))
-    links = MatterEntry.objects.filter(matter__plan__in=plans).annotate(joint_code=F("opinion__joint_code"))
+    rows, links = _rows_and_links(plans if isinstance(plans, QuerySet) else tuple(plans))
     statements = {(link_field(entry.origin), entry.origin.pk): entry.statement for entry in entries}
     counting = set(statements.values())
     placed: dict[str, int] = {}
     losing: set[int] = set()
     later: dict[int, set[str]] = defaultdict(set)
-    for link in links if rows else ():
-        field = "opinion" if link.opinion_id else "remark" if link.remark_id else "written"
-        statement = link.joint_code or statements.get((field, getattr(link, f"{field}_id")))
+    for link in links:
+        statement = link.joint_code or statements.get((link.field, link.target))
         if statement in counting:
             placed.setdefault(statement, link.matter_id)
             if link.came_later:

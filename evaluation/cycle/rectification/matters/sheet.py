@@ -9,6 +9,7 @@ from typing import Any
 
 from django import forms
 from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from django.utils.text import Truncator
@@ -112,7 +113,8 @@ class _Row(SheetRow):
             self.show(owner="")
         if matter.is_done:
             lines = format_html_join(SafeString("<br>"), "{}", ([words] for _key, words in behind))
-            self.show(unit=row.unit, due_on=str(row.due_on), handed_on=str(row.handed_on), move="", owner="")
+            self.show(unit=row.unit, due_on=_day_shown(row.due_on), handed_on=_day_shown(row.handed_on))
+            self.show(move="", owner="")
             self.show(chosen=format_html("<span>{}</span>", lines))
         if matter.has_lost_entry and (row.own_wording or row.own_villages):
             lost = gettext("One of its opinions no longer counts, so check the wording. You had written: %(words)s")
@@ -268,6 +270,10 @@ class MattersSheet(Sheet):
             if row.cleaned_data.get("move") and not row.errors:
                 with faults_shown_at(row):
                     row.move_entries(by)
+
+
+def _day_shown(day: date | None) -> str:
+    return date_format(day) if day else ""
 
 
 def _count(matter: Matter) -> str:

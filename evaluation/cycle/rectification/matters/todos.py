@@ -5,7 +5,7 @@ No step of a flow waits for them, and they outlast the year. That is why their p
 
 from collections.abc import Iterator, Sequence
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core import todos
@@ -53,6 +53,15 @@ def bears_on_matters() -> Q:
         VoterRemark.objects.filter(assessment__plan=plan),
     )
     return Q(shows_matters(), *(Exists(rows.filter(is_public=True)) for rows in public), _connector=Q.OR)
+
+
+def still_asked(plan: Plan) -> tuple[list[tuple[str, str]], bool]:
+    """Return the title and unit of each matter that a unit has, and whether anything is still to be assigned."""
+    matter = PublicMatter.objects.filter(pk=OuterRef("subject_id"))
+    asked = Todo.objects.filter(congress=plan.congress_id, period=_PERIOD + period_of(plan)).order_by("subject_id")
+    rows = asked.values_list("kind", Subquery(matter.values("title")), Subquery(matter.values("unit")))
+    with_units = [(title, unit) for kind, title, unit in rows if kind == FOLLOW.name]
+    return with_units, any(kind == HAND_OVER.name for kind, _title, _unit in rows)
 
 
 def refresh_matters(plan: Plan) -> None:

@@ -26,7 +26,7 @@ def matters_sheet(request: MemberRequest, code: str) -> HttpResponse:
     def facts() -> dict[str, object]:
         standing = [matter for matter in sheet.shown if matter.entries]
         return {
-            "letters": list(letters_about(plan, standing)),
+            "letters": list(letters_about(plan, (matter.row for matter in standing))),
             "reminders": reminders_about(plan, standing, timezone.localdate()),
             "has_step": has_step(plan, Stage.RECTIFICATION),
             "done": sum(matter.is_done for matter in standing),

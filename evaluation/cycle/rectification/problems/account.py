@@ -11,7 +11,7 @@ from documents.statements.problems import ProblemCounts, total_of
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.models import Decision, Item
-from evaluation.cycle.rectification.problems.raised import Candidate, raised_about, unanswered, with_topic
+from evaluation.cycle.rectification.problems.raised import Candidate, Gathered, raised_about, unanswered, with_topic
 from evaluation.cycle.rectification.queries import with_disputes
 from evaluation.cycle.rectification.states import DONE, ItemState, Outcome
 
@@ -90,7 +90,9 @@ class Account:
         return counts_from(statuses, Counter(decision.outcome for decision in self.decisions), len(self.undecided))
 
 
-def accounts_of(assessments: Iterable[Assessment], reader: Membership | None = None) -> dict[int, Account]:
+def accounts_of(
+    assessments: Iterable[Assessment], reader: Membership | None = None, gathered: Gathered | None = None
+) -> dict[int, Account]:
     """By the assessment's key; an empty account for any other key. Six queries, however many there are."""
     about = assessments.order_by() if isinstance(assessments, QuerySet) else [row.pk for row in assessments]
     accounts: dict[int, Account] = defaultdict(Account)
@@ -98,7 +100,7 @@ def accounts_of(assessments: Iterable[Assessment], reader: Membership | None = N
         accounts[item.assessment_id].items.append(item)
     for decision in with_topic(Decision.objects.filter(assessment__in=about)):
         accounts[decision.assessment_id].decisions.append(decision)
-    for pk, raised in raised_about(about).items():
+    for pk, raised in raised_about(about, gathered).items():
         account = accounts[pk]
         account.raised = raised
         account.unanswered = unanswered(raised, [*account.items, *account.decisions])

@@ -13,14 +13,27 @@ from documents.statements.raised import MattersHandled
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.rectification.matters.queries import Matter, public_matters
+from evaluation.cycle.rectification.problems.account import Account, accounts_of
+from evaluation.cycle.rectification.problems.raised import problems_that_stay
 from evaluation.cycle.result.hooks import TOPICS_OF_MATTERS, UNITS_IN_CHARGE
-from evaluation.cycle.result.raised.gathering import Raised, RaisedState, about_nobody, everything_raised, once_each
+from evaluation.cycle.result.raised.gathering import NO_SUBJECT, Raised, RaisedState, everything_raised, once_each
 
 
-def public_counts(plans: Sequence[int]) -> ProblemCounts:
+def accounts_and_public_counts(plans: Sequence[int]) -> tuple[dict[int, Account], ProblemCounts]:
+    """Return `accounts_of` the subjects of these plans, and the counts of their public matters, from one reading."""
+    subjects = Assessment.objects.filter(plan__in=plans).order_by()
+    gathered = everything_raised(subjects, problems_that_stay() | Q(is_public=True), nobody_in=plans)
+    public = [raised for entries in gathered.values() for raised in entries if raised.is_public]
+    gathered.pop(NO_SUBJECT, None)
+    own = {
+        about: [raised for raised in entries if not (raised.is_collected and raised.is_public)]
+        for about, entries in gathered.items()
+    }
+    return accounts_of(subjects, gathered=own), _public_counts(plans, public)
+
+
+def _public_counts(plans: Sequence[int], entries: Sequence[Raised]) -> ProblemCounts:
     """Count each matter as one problem, solved once it is done. A public opinion in no matter counts as one too."""
-    gathered = everything_raised(Assessment.objects.filter(plan__in=plans).order_by(), Q(is_public=True))
-    entries = [raised for of_one in (*gathered.values(), about_nobody(plans)) for raised in of_one if raised.is_public]
     if not entries:
         return ProblemCounts()
     public = public_matters(plans, entries)

@@ -108,22 +108,31 @@ def answers_about(assessments: Sequence[int]) -> dict[int, list[Any]]:
     return answers
 
 
-def raised_about(assessments: Sequence[int] | QuerySet[Assessment]) -> dict[int, list[Candidate]]:
-    """Assessment → all that was raised, whether or not it is decided. Four queries, however many there are.
-
-    Opinions about a deputy who was deferred or replaced count in the year to which they are carried.
-    """
-    return raised_and_referred(assessments)[0]
+type Gathered = Mapping[int, Sequence[Raised]]
 
 
-def raised_and_referred(assessments: Assessments) -> tuple[dict[int, list[Candidate]], dict[int, list[Candidate]]]:
+def problems_that_stay() -> Q:
+    """Select the opinions that name a problem, except those that follow their deputy to a later year."""
+    put_off = Q(assessment__participation__in=(Participation.DEFERRED, Participation.REPLACED))
+    stays = ~(put_off & Q(assessment__mandate__isnull=False)) | Q(state=OpinionState.REFERRED)  # none is carried on
+    return Q(stays, is_problem=True)
+
+
+def raised_about(assessments: Assessments, gathered: Gathered | None = None) -> dict[int, list[Candidate]]:
+    """Assessment → all that was raised, whether or not it is decided. Four queries, however many there are."""
+    return raised_and_referred(assessments, gathered)[0]
+
+
+def raised_and_referred(
+    assessments: Assessments, gathered: Gathered | None = None
+) -> tuple[dict[int, list[Candidate]], dict[int, list[Candidate]]]:
     """Return `raised_about`, and in the same form the problems that were referred to another body.
 
     The referred ones hold words that only the office may read: count them, and show nothing else.
+    `gathered` is `everything_raised` with `problems_that_stay`, if the caller has read that.
     """
-    put_off = Q(assessment__participation__in=(Participation.DEFERRED, Participation.REPLACED))
-    stays = ~(put_off & Q(assessment__mandate__isnull=False)) | Q(state=OpinionState.REFERRED)  # none is carried on
-    gathered = everything_raised(assessments, Q(stays, is_problem=True))
+    if gathered is None:
+        gathered = everything_raised(assessments, problems_that_stay())
     passed = {about: [raised for raised in entries if raised.is_passed_on] for about, entries in gathered.items()}
     referred = (
         (about, _candidate(raised.origin, raised.origin.text, *_group_keys(raised.origin)))

@@ -25,7 +25,6 @@ from evaluation.cycle.result.raised.gathering import (
     Assessments,
     Raised,
     RaisedState,
-    about_nobody,
     once_each,
 )
 from evaluation.cycle.result.raised.settling import turns_in_the_hall
@@ -94,8 +93,10 @@ def _of_kind(entries: Sequence[Raised]) -> OfKind:
 
 
 def count_raised(assessments: Assessments, plans: Sequence[int] = ()) -> RaisedCounts:
-    """Count for all these subjects together, with the opinions about nobody in `plans`. Up to six queries."""
-    counted = list(filter(is_counted, chain(*as_told(assessments).values(), about_nobody(plans))))
+    """Count for all these subjects together, with the opinions about nobody in `plans`. Up to five queries."""
+    gathered = as_told(assessments, plans)
+    about_nobody = gathered.pop(NO_SUBJECT, [])
+    counted = list(filter(is_counted, chain(*gathered.values(), about_nobody)))
     entries = once_each(counted)
     referred = [raised.is_collected for raised in entries if raised.state == RaisedState.REFERRED]
     collected = _opinions(entries)

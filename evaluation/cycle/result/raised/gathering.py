@@ -46,6 +46,7 @@ _STATES: dict[str, RaisedState] = {
     RemarkState.PASSED_ON: RaisedState.PASSED_ON,
     RemarkState.WITHHELD: RaisedState.SET_ASIDE,
 }
+PASSED_ON_STATES = tuple(stored for stored, state in _STATES.items() if state == RaisedState.PASSED_ON)
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,7 +102,7 @@ class Raised:
 
 
 def everything_raised(
-    assessments: Assessments, opinions: Q | None = None, *, nobody_in: Sequence[int] = ()
+    assessments: Assessments, opinions: Q | None = None, *, nobody_in: Sequence[int] | QuerySet[Plan] = ()
 ) -> dict[int, list[Raised]]:
     """Return, by the ID of each assessment, each thing that was raised about it, in any state. Three queries.
 

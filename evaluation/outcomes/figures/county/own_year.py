@@ -20,9 +20,9 @@ from evaluation.cycle.plan.models import SECOND_REPORTS, Assessment, Plan
 from evaluation.cycle.plan.papers.days import day_of
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import IN_FORCE, Delivery, Stage, SubjectKind
-from evaluation.cycle.rectification.problems.account import Account, accounts_of, counts_of
+from evaluation.cycle.rectification.problems.account import Account, counts_of
 from evaluation.cycle.rectification.problems.courses import latest_of
-from evaluation.cycle.rectification.problems.public import public_counts
+from evaluation.cycle.rectification.problems.public import accounts_and_public_counts
 from evaluation.cycle.rectification.problems.sums import number_referred
 from evaluation.cycle.rectification.states import ItemSource
 from evaluation.cycle.result.models import Result
@@ -108,8 +108,8 @@ def own_year(
         levels=level_figures(roster, plans, reporting, levels_below, imported),
         named=(*listed.values(), *map(without_result, imported.values())),
     )
-    matters = public_counts([plan.pk for plan in plans])
-    recorded, later = _with_problems(recorded, plans, rated, matters)
+    accounts, matters = accounts_and_public_counts([plan.pk for plan in plans])
+    recorded, later = _with_problems(recorded, plans, rated, list(accounts.values()), matters)
     if imported:  # a list of reports does not say at how many meetings they were heard
         recorded = replace(recorded, meetings=None, voters=None)
     elif _met_off_the_record(plans, rated):
@@ -246,7 +246,7 @@ def result_row(office: str, result: Result, day: date | None = None) -> NamedRes
 
 
 def _with_problems(
-    figures: Contents, plans: Sequence[Plan], rated: Sequence[Result], matters: ProblemCounts
+    figures: Contents, plans: Sequence[Plan], rated: Sequence[Result], listed: Sequence[Account], matters: ProblemCounts
 ) -> tuple[Contents, int]:
     """A plan without rectification does not know that none was raised, nor what was solved.
 
@@ -255,7 +255,6 @@ def _with_problems(
     public `matters`. Also returns how many were solved after they were carried over.
     """
     subjects = Assessment.objects.filter(plan__in=plans)
-    listed = accounts_of(subjects).values()
     own = latest_of([item for account in listed for item in account.items if item.source != ItemSource.LAST_YEAR])
     accounts = [replace(each, items=[own[item.pk] for item in each.items if item.pk in own]) for each in listed]
     of_subjects = counts_of(accounts, number_referred(subjects))

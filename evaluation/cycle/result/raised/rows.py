@@ -207,8 +207,8 @@ class OpinionSheetRow(SheetRow):
         text = typed["text"] = self._first_part(typed)
         if not self.item and self._may_be_public(about, text):
             typed["nature"] = ""
-        if self.proposes_topic and typed.get("nature") and "nature" in self.changed_data and not self._has_new_topic:
-            typed["topic"] = self.sheet.proposer.topic_of(self.initial["text"], Nature(typed["nature"]))
+        if self.proposes_topic and typed.get("nature") and not self._has_new_topic:
+            self._propose_topic_again(typed)
         if not self.errors:
             self._check_decision(typed)
         if not self.errors and self._passes_accusation(text):
@@ -216,6 +216,12 @@ class OpinionSheetRow(SheetRow):
         if not self.item and self.sheet.is_known(about, typed.get("channel"), typed.get("day"), text):
             self._ask_if_said_twice(about, text)
         return typed
+
+    def _propose_topic_again(self, typed: dict[str, Any]) -> None:
+        """The topic that was proposed may not fit another kind, or the first part of a text that was split."""
+        if typed["parts"] or "nature" in self.changed_data:
+            words = typed["text"] if typed["parts"] else self.initial["text"]
+            typed["topic"] = self.sheet.proposer.topic_of(words, Nature(typed["nature"]))
 
     def _first_part(self, typed: dict[str, Any]) -> str:
         """Split the text at each |. Return the first part, and put the others into `typed` as "parts"."""

@@ -32,6 +32,7 @@ from evaluation.cycle.archive.models import Bundle, Paper, PrunedPapers
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import taking_part
 from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.rectification.matters.queries import public_matters
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.problems.account import accounts_of, counts_of
 from evaluation.cycle.report.models import ReportVersion
@@ -132,8 +133,11 @@ def left_in(out: Path) -> tuple[list[Any], dict[str, str]]:
 def test_the_year_comes_to_its_end(year: Played) -> None:
     totals, papers = left_in(year.out)
     assert year.plan.state == PlanState.FINISHED
-    unanswered = year.plan.matters.filter(replied_on=None).count()
-    assert list(Todo.objects.values_list("kind", flat=True)) == ["matters.follow"] * unanswered
+    public = public_matters([year.plan.pk])
+    outlasting = ["matters.follow" for matter in public.matters if not matter.is_done]
+    assert sorted(Todo.objects.values_list("kind", flat=True)) == outlasting + ["matters.hand_over"] * bool(
+        public.loose
+    )
     assert Bundle.objects.get(plan=year.plan).size > 0
     assert any("实施方案" in name for name in papers)
     assert any("述职报告汇编" in name for name in papers)

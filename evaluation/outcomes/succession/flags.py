@@ -75,6 +75,8 @@ def _poor_results(mandates: QuerySet[Mandate], congress_id: int) -> Iterator[Sig
     for report, _plan in poor_reports(congress_id, mandates):
         occasion = report.row_id if report.origin == Origin.HELD else -report.year
         grade = report.outcome.grade if report.outcome else ""
+        if report.outcome and report.origin == Origin.HELD:  # its outcome may have a score and a rank too
+            grade = report.outcome.record.grade
         yield report.mandate_id, occasion, "，".join(filter(None, (f"{report.year}年", grade)))
 
 

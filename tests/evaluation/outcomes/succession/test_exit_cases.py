@@ -1,5 +1,6 @@
 """From a flag to an accepted resignation. People decide each step, and each can be taken back."""
 
+from dataclasses import fields
 from datetime import date, datetime, timedelta
 from importlib import import_module
 
@@ -19,6 +20,7 @@ from evaluation.base.core.recording import recording
 from evaluation.base.roster.actions.mandates import resume_mandate
 from evaluation.base.roster.models import Congress, Mandate, Term
 from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.count.standings import CountedLine, Standing
 from evaluation.cycle.result.models import Talk
 from evaluation.outcomes.appraisal.models import Appraisal, YearOutcome
 from evaluation.outcomes.succession import errors
@@ -155,12 +157,22 @@ def test_a_final_appraisal_asks_the_office_until_a_case_is_opened(people):
     assert list(asked.all()) == ["succession.look"]
 
 
+LINE = {field.name: "" for field in fields(CountedLine)} | {"counts": [3, 5, 20]}
+RANKED = {field.name: None for field in fields(Standing)} | {
+    "kind": "grade",
+    "grade": "称职",
+    "scale": ["优秀", "称职", "不称职"],
+    "lines": [LINE],
+    "deciding": LINE,
+}
+
+
 @pytest.mark.parametrize(
     ("facts", "evidence"),
     [
         ({"grade": ""}, ["2026年"]),
-        ({"grade": "称职", "standing_json": {"last": True}}, ["2026年，称职"]),
-        ({"grade": "称职", "standing_json": {"last": False}}, []),
+        ({"grade": "称职", "standing_json": RANKED | {"last": True}}, ["2026年，称职"]),
+        ({"grade": "称职", "standing_json": RANKED | {"last": False}}, []),
         ({"grade": "称职"}, []),
     ],
 )

@@ -23,7 +23,7 @@ def test_entries_are_in_a_matter_or_loose(assessment, django_assert_num_queries)
     row = PublicMatter.objects.create(plan=plan, congress=plan.congress, own_wording="水发黄，水压低")
     MatterEntry.objects.bulk_create(MatterEntry(matter=row, opinion=opinion) for opinion in (water, pressure))
 
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(4):
         found = public_matters([plan.pk])
     (matter,) = found.matters
     assert (matter.count, matter.wording, matter.villages) == (2, "水发黄，水压低", "东河村、西坪村")

@@ -135,9 +135,8 @@ def test_the_year_comes_to_its_end(year: Played) -> None:
     assert year.plan.state == PlanState.FINISHED
     public = public_matters([year.plan.pk])
     outlasting = ["matters.follow" for matter in public.matters if not matter.is_done]
-    assert sorted(Todo.objects.values_list("kind", flat=True)) == outlasting + ["matters.hand_over"] * bool(
-        public.loose
-    )
+    outlasting += ["matters.hand_over"] * bool(public.loose)
+    assert sorted(Todo.objects.values_list("kind", flat=True)) == outlasting
     assert Bundle.objects.get(plan=year.plan).size > 0
     assert any("实施方案" in name for name in papers)
     assert any("述职报告汇编" in name for name in papers)

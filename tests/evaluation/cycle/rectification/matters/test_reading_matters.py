@@ -3,7 +3,7 @@
 from datetime import date
 
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.rectification.matters.queries import public_matters
+from evaluation.cycle.rectification.matters.queries import public_matters, standing_rows
 from evaluation.cycle.rectification.models import MatterEntry, PublicMatter
 from evaluation.cycle.result.models import VoterRemark
 from evaluation.cycle.result.raised.gathering import raised_in
@@ -33,7 +33,9 @@ def test_entries_are_in_a_matter_or_loose(assessment, django_assert_num_queries)
     Opinion.objects.filter(pk=pressure.pk).update(state="referred")
     (matter,) = public_matters([plan.pk]).matters
     assert (matter.count, matter.wording, matter.villages) == (1, "自来水发黄", "东河村")
+    assert list(standing_rows(plan)) == [row]
 
     Opinion.objects.filter(joint_code="a").update(is_public=False, is_problem=True)
     found = public_matters([plan.pk])
     assert (found.matters, [lapsed.row for lapsed in found.lapsed]) == ([], [row])
+    assert not standing_rows(plan)

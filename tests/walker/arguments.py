@@ -54,7 +54,7 @@ from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, Remark, Speech
 from evaluation.cycle.opinion.actions.arranging import Placing, arrange_about_nobody, arrange_opinions
 from evaluation.cycle.opinion.actions.collecting import Heard, add_opinion_about_nobody, add_opinions
-from evaluation.cycle.opinion.actions.correcting import correct_opinion
+from evaluation.cycle.opinion.actions.correcting import add_subject, correct_opinion
 from evaluation.cycle.opinion.actions.importing import import_opinions
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.states import Nature
@@ -69,6 +69,7 @@ from evaluation.cycle.plan.actions import (
 )
 from evaluation.cycle.plan.actions.bare_names import TypedName
 from evaluation.cycle.plan.actions.single_meetings import joinable_years
+from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.own_steps.actions import StepTerms, add_own_step, change_own_step
 from evaluation.cycle.plan.selection.matching import bare_names, free_mandates
 from evaluation.cycle.rectification.actions.deciding import decide_problem
@@ -364,6 +365,9 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         add_opinion_about_nobody: {"heard": Heard("visit", timezone.localdate(), "路灯不亮")},
         arrange_about_nobody: {"placings": [Placing([], Nature.PUBLIC, label="路灯")]},
         split_about_nobody: {"origin": _about_nobody, "parts": ["路不平"]},
+        add_subject: {
+            "assessment": lambda row: row.plan.assessments.exclude(pk=row.assessment_id).last() or Assessment(),
+        },
         correct_opinion: {"text": "路灯不亮"},
         reword_raised: {"origin": _something_raised},
         settle_raised: {"origin": _something_raised, "settlement": Settlement(RaisedState.PASSED_ON, "problem")},

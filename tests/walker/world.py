@@ -31,6 +31,7 @@ from evaluation.cycle.archive.bundles.attachments import Attachment
 from evaluation.cycle.archive.comparing.editions import edition
 from evaluation.cycle.archive.models import KeptCopy, Paper, Supplement, UpwardReport
 from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.actions.bare_names import TypedName, add_name
 from evaluation.cycle.plan.actions.single_meetings import create_meeting_plan, join_year
 from evaluation.cycle.plan.models import Assessment, OwnStep, Plan
@@ -138,6 +139,16 @@ class World(Cycle):
     def step_record(self) -> StepRecord:
         step = self._make_plan().own_steps.create(number=1, name="动员会", after="deployment", concerns="office")
         return step.records.create(day=self.today, by=self.by)
+
+    @cached_property
+    def opinion_about_two(self) -> Opinion:
+        """Return one of its rows, in a plan that has a third deputy."""
+        plan = self._make_plan()
+        factories.make_assessment(plan, self.people.other_mandate)
+        factories.make_assessment(plan, self.people.leader_mandate)
+        facts = {"channel": "visit", "heard_on": self.today, "text": "走访少", "joint_code": "of two"}
+        first, _second = (about.opinions.create(**facts) for about in plan.assessments.order_by("pk")[:2])
+        return first
 
     def _say_public(self, plan: Plan, text: str) -> str:
         """Return the statement of a new public opinion about the plan's first deputy."""

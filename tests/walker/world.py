@@ -150,6 +150,12 @@ class World(Cycle):
         first, _second = (about.opinions.create(**facts) for about in plan.assessments.order_by("pk")[:2])
         return first
 
+    @cached_property
+    def plan_with_an_opinion_about_nobody(self) -> Plan:
+        plan = self._make_plan()
+        plan.opinions_about_nobody.create(channel="visit", heard_on=self.today, text="路灯不亮", state="unread")
+        return plan
+
     def _say_public(self, plan: Plan, text: str) -> str:
         """Return the statement of a new public opinion about the plan's first deputy."""
         about = plan.assessments.earliest("pk")

@@ -236,10 +236,10 @@ def split_raised(*, assessment: Assessment, origin: Origin, parts: Sequence[str]
 
 @action(SPLIT_ABOUT_NOBODY)
 def split_about_nobody(*, plan: Plan, origin: Opinion, parts: Sequence[str], by: Membership) -> Logged[None]:
-    """Do `split_raised` for an opinion that concerns no deputy."""
+    """Do `split_raised` for an opinion that concerns no deputy. Raises NotCollected if `by` does not handle it."""
     row = plan.opinions_about_nobody.filter(handler(by), pk=origin.pk).first()
     if row is None:
-        raise NotAllowed(role=by.get_role_display())
+        raise NotCollected
     _split(row, parts)
     return Logged(None)
 

@@ -1,5 +1,6 @@
 """Finds the addresses of the marked rows by itself, and the markers in whatever an address answers."""
 
+import base64
 import html
 import io
 import re
@@ -22,6 +23,9 @@ FIGURES = {
     if not TEXT_MARKER.fullmatch(marker.encode())
 }
 LINK = re.compile(r'(?:href|src|hx-get)="([^"#]+)')
+DRAWN_FILE = re.compile(rb'data-file="([^"]*)"')
+# In the list of filed papers, a file's size stands in the column before the last. It may happen to be a planted figure.
+SIZE_OF_PAPER = re.compile(rb'<c r="G\d+"[^>]*><v>\d+</v></c>')
 ARGUMENT = re.compile(r"<(?:\w+:)?\w+>")
 ROUTES = {name: f"/{address}" for address, name in names_of(get_resolver())}
 SAME_ROWS = {"sort", "page", "next", "per_page"}  # a query with one of these shows nothing new
@@ -29,7 +33,9 @@ UNMARKED = 2  # so many addresses of a route are tried that name no marked row
 
 
 def facts_in(data):
-    """Word, Excel and ZIP files are unpacked, also inside one another."""
+    """Word, Excel and ZIP files are unpacked, also inside one another and inside the frame that draws one."""
+    if drawn := DRAWN_FILE.search(data):
+        return facts_in(base64.b64decode(drawn[1])) | facts_in(data.replace(drawn[0], b""))
     if data[:4] != b"PK\x03\x04":
         markers = {marker.decode() for marker in TEXT_MARKER.findall(data)} & FACT_OF.keys()
         markers |= {marker for marker, figure in FIGURES.items() if figure.search(data)}
@@ -40,11 +46,19 @@ def facts_in(data):
         }
 
 
+def _without_sizes(workbook):
+    with zipfile.ZipFile(io.BytesIO(workbook)) as packed:
+        return b"".join(SIZE_OF_PAPER.sub(b"", packed.read(name)) for name in packed.namelist())
+
+
 def read(response):
     body = b"".join(response.streaming_content) if response.streaming else response.content
     # the size of a page may happen to be one of the planted figures
     headers = {name: value for name, value in response.headers.items() if name != "Content-Length"}
-    return body, facts_in(body) | facts_in(unquote(str(headers)).encode())
+    is_list_of_papers = response.status_code == 200 and response.request["PATH_INFO"].endswith("/papers.xlsx")
+    return body, facts_in(_without_sizes(body) if is_list_of_papers else body) | facts_in(
+        unquote(str(headers)).encode()
+    )
 
 
 def codes_of_marked_rows():
@@ -63,6 +77,7 @@ class Addresses:
     def __init__(self, marked, others):
         self.marked, self.others = set(map(str, marked)), set(others)
         self.waiting, self.known, self.names = [], set(), set()
+        self.drawn = set()
         self.rows, self.unmarked = defaultdict(set), Counter()
         for name, route in ROUTES.items():
             if "<" not in route:
@@ -100,11 +115,18 @@ class Addresses:
             if self.unmarked[alike] > UNMARKED:
                 return
         self._add(name, address)
+        self._add_view(match, path)
         if first and first not in self.rows[prefix]:
             self.rows[prefix].add(first)
             for sibling, route in ROUTES.items():
                 if route.startswith(f"{prefix}<") and route.count("<") == 1:
                     self._add(sibling, ARGUMENT.sub(first, route))
+
+    def _add_view(self, match, path):
+        """A list draws one paper at a time, so the first paper of each kind brings the address that draws it."""
+        if match.view_name == "paper" and (kind := match.kwargs["key"].partition("-")[0]) not in self.drawn:
+            self.drawn.add(kind)
+            self._add("view_paper", f"{path}view/")
 
     def _add_unlinked(self):
         """Routes that no page led to are tried with the rows of their kind, else with every marked row."""

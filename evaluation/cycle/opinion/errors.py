@@ -19,6 +19,13 @@ class PlanNotCollecting(Refusal):
     now = _("The congress office can reopen the collection until the meeting is ready.")
 
 
+class NotHandled(Refusal):
+    code = "opinion.not_handled"
+    what = _("Nothing was saved.")
+    why = _("This opinion belongs to another plan, or somebody else entered it.")
+    now = _("Ask the congress office to split it.")
+
+
 class NeedsSubject(Refusal):
     code = "opinion.needs_subject"
     what = _("Nothing was saved.")

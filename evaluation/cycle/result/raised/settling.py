@@ -27,7 +27,7 @@ from evaluation.cycle.opinion.actions.settling import (
     reword_opinion,
     set_aside_opinion,
 )
-from evaluation.cycle.opinion.errors import BodyMissing, BuiltOn, NeedsSubject, NotCollected, ReasonMissing
+from evaluation.cycle.opinion.errors import BodyMissing, BuiltOn, NeedsSubject, NotCollected, NotHandled, ReasonMissing
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import handler, is_cited, raw_reader
 from evaluation.cycle.opinion.rules import LONGEST_CELL
@@ -236,10 +236,10 @@ def split_raised(*, assessment: Assessment, origin: Origin, parts: Sequence[str]
 
 @action(SPLIT_ABOUT_NOBODY)
 def split_about_nobody(*, plan: Plan, origin: Opinion, parts: Sequence[str], by: Membership) -> Logged[None]:
-    """Do `split_raised` for an opinion that concerns no deputy. Raises NotCollected if `by` does not handle it."""
+    """Do `split_raised` for an opinion that concerns no deputy. Raises NotHandled."""
     row = plan.opinions_about_nobody.filter(handler(by), pk=origin.pk).first()
     if row is None:
-        raise NotCollected
+        raise NotHandled
     _split(row, parts)
     return Logged(None)
 

@@ -74,7 +74,7 @@ def substance(brief: NewsBrief) -> str:
     """Return the examples and main opinions that name nobody whom the brief must not."""
     shared, chosen = brief.round, brief.substance
     cited = (row for row in chosen.cited if not brief.names_barred_in(examples(shared, [row])))
-    opinions = (opinion for opinion in chosen.opinions if not _names_a_subject(brief, opinion))
+    opinions = chosen._replace(opinions=tuple(said for said in chosen.opinions if not _names_a_subject(brief, said)))
     return paragraphs(examples(shared, cited), main_opinions(opinions, during=f"{discussing(shared)}中"))
 
 

@@ -37,6 +37,7 @@ class Substance(NamedTuple):
     cited: tuple[Cited, ...] = ()
     opinions: tuple[str, ...] = ()  # the main ones
     next_steps: str = ""  # as typed for the report upward
+    collected: tuple[str, ...] = ()  # those of `opinions` that nobody gave in the hall or on a ballot
 
 
 class DutyTotals(NamedTuple):
@@ -86,10 +87,15 @@ def examples(shared: Round, cited: Iterable[Cited]) -> str:
     return "".join(sentences)
 
 
-def main_opinions(opinions: Iterable[str], *, during: str = "") -> str:
-    """Return the sentence that gives them. `during`: 评议中, where the text before it has not said so."""
-    listed = "；".join(map(_open_ended, opinions))
-    return listed and _closed(f"{during}提出的主要意见是：{listed}")
+def main_opinions(substance: Substance, *, during: str = "") -> str:
+    """Return the sentences that give them: those of the meeting, then those that were collected outside it.
+
+    `during`: 评议中, where the text before it has not said so.
+    """
+    raised = [opinion for opinion in substance.opinions if opinion not in substance.collected]
+    collected = [opinion for opinion in substance.opinions if opinion in substance.collected]
+    sentences = ((f"{during}提出的主要意见是：", raised), ("征求到的主要意见是：", collected))
+    return "".join(_closed(lead + "；".join(map(_open_ended, listed))) for lead, listed in sentences if listed)
 
 
 def duty_done(who: str, totals: DutyTotals) -> str:

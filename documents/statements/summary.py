@@ -49,5 +49,5 @@ def _discussed(summary: MeetingSummary) -> str:
     steps = {row.question: "提问" if row.question else discussing(summary.round) for row in summary.spoken}
     done = "和".join(step for _is_question, step in sorted(steps.items()))
     raised = f"到会人员进行了{done}{answered * bool(answers)}。" if done else ""
-    opinions = main_opinions(summary.substance.opinions, during="" if raised else f"{discussing(summary.round)}中")
+    opinions = main_opinions(summary.substance, during="" if raised else f"{discussing(summary.round)}中")
     return paragraphs(raised + opinions or unminuted_discussion(summary), summary.text_of("views"))

@@ -104,7 +104,7 @@ def _work_done(report: PresidiumReport) -> str:
 def _hearing(report: PresidiumReport, ballots: str) -> str:
     """Return the paragraphs on a committee's hearing: the vote, the opinions given, and what followed."""
     voted = _at_the_meeting(replace(report, voiced=0, on_ballots=0))
-    said = main_opinions(report.substance.opinions, during="评议中") + _comments(report)
+    said = main_opinions(report.substance, during="评议中") + _comments(report)
     return paragraphs(voted + _results(report, ballots), said, _followed_up(report), _after_the_results(report))
 
 
@@ -279,7 +279,7 @@ def _all_solved(report: PresidiumReport) -> bool:
 def main_problems(report: PresidiumReport) -> str:
     """Return the opinions that the office ticked, or else the commonest topics with their counts."""
     if report.substance.opinions:
-        return "" if report.is_of_a_hearing else main_opinions(report.substance.opinions, during="评议中")
+        return "" if report.is_of_a_hearing else main_opinions(report.substance, during="评议中")
     if report.kinds_raised.public.count:  # the part that tells the two kinds apart names the topics
         return ""
     return f"反映的问题主要是{'、'.join(report.main_problems)}。" if report.main_problems else ""

@@ -31,6 +31,7 @@ class Said(NamedTuple):
 
     key: str
     words: str
+    is_collected: bool
 
 
 def key_of(code: str) -> str:
@@ -59,7 +60,10 @@ def what_was_said(assessments: Sequence[int], plans: Sequence[int] = ()) -> list
     opinions = (
         raised for raised in entries if raised.is_problem or raised.is_public or raised.source != RemarkKind.QUESTION
     )
-    said = (Said(raised.key, _printable(raised)) for raised in sorted(opinions, key=lambda row: not row.is_problem))
+    said = (
+        Said(raised.key, _printable(raised), raised.is_collected)
+        for raised in sorted(opinions, key=lambda row: not row.is_problem)
+    )
     return [row for row in said if row.words]
 
 
@@ -94,11 +98,14 @@ def substance_of(plan: Plan, meeting_code: str = "") -> Substance:
     cited = (cited_from(about, texts, passages) for about in subjects)
     ticked = {key for meeting in meetings for key in texts.get((meeting.code, TICKED), "").split()}
     said = what_was_said([about.pk for about in subjects], [plan.pk]) if ticked else ()
-    typed = (line for meeting in meetings for line in texts.get((meeting.code, OPINIONS), "").splitlines())
+    typed = [line for meeting in meetings for line in texts.get((meeting.code, OPINIONS), "").splitlines()]
+    opinions = _each_once([*(row.words for row in said if row.key in ticked), *typed])
+    of_the_meeting = {*map(bare, typed), *(bare(row.words) for row in said if not row.is_collected)}
     return Substance(
         cited=tuple(row for row in cited if row != Cited(row.name)),
-        opinions=_each_once([*(row.words for row in said if row.key in ticked), *typed]),
+        opinions=opinions,
         next_steps=next_steps,
+        collected=tuple(opinion for opinion in opinions if bare(opinion) not in of_the_meeting),
     )
 
 

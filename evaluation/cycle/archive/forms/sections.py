@@ -123,7 +123,7 @@ class SectionsForm(forms.Form):
             if row.key in ticked or bare(row.words) not in first:
                 first[bare(row.words)] = row
         if first:
-            self.fields[TICKED] = _ticks(_("Main opinions"), list(first.values()), ticked)
+            self.fields[TICKED] = _ticks(_("Main opinions"), [(row.key, row.words) for row in first.values()], ticked)
         label = _("Further main opinions, one a line") if first else _("Main opinions, one a line")
         self.fields[OPINIONS] = _box(label, self.stored.get((meeting.code, OPINIONS), ""), rows=2)
         self.shared.add("opinions")

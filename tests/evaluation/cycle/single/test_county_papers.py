@@ -4,10 +4,12 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from evaluation.cycle.archive.actions.wording import type_sections
 from evaluation.cycle.meeting.actions.prepare import cancel_meeting
 from evaluation.cycle.meeting.models import Remark, Speech
+from evaluation.cycle.opinion.models import Opinion
 from evaluation.work.duty.models import Month, Record
 from tests.evaluation.cycle.single.county_story import DEMANDS, GUESTS, HEARD, PROBLEM, make_county
 from tests.evaluation.cycle.single.typed import confirming, day, words_in
@@ -206,3 +208,12 @@ def test_the_collection_has_a_cover_contents_and_each_report_that_was_handed_in(
     assert [row[1] for row in contents] == [name for name in HEARD if name != "许丽娟"]
     assert [row[3] for row in contents[:7]] == ["2", "3", "4", "5", "7", "9", "11"]  # the fourth is two pages long
     assert lines.count("二、存在的不足") == len(contents)
+
+
+def test_an_opinion_from_a_visit_is_not_printed_as_said_in_the_hall(county):
+    county.sets_up_meeting().votes()
+    about, visited = county.plan.assessments.first(), "一年到头见不到人"
+    Opinion.objects.create(assessment=about, text=visited, channel="visit", heard_on=timezone.localdate())
+    county.writes("upward", ticked=[county.key_of_opinion("upward", words) for words in (PROBLEM, visited)])
+    told = f"提出的主要意见是：{PROBLEM}。征求到的主要意见是：{visited}。"
+    assert [told in county.text(kind) for kind in ("upward", "meeting_summary", "news_brief")] == [True] * 3

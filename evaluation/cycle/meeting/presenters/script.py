@@ -52,7 +52,7 @@ def script_of(meeting: Meeting) -> HostScript:
     is_accepted, number = is_accepted_in_hall(meeting), run_off_number(meeting)
     return HostScript(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
-        **_way_of_voting(meeting),
+        **_way_of_voting(meeting.practice_of or meeting),
         host=meeting.host_name,
         due=figures.due,
         quorum=0 if is_accepted else fewest_present(meeting, figures.due),

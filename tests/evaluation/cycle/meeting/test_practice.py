@@ -10,9 +10,10 @@ from evaluation.cycle.meeting.actions.vote import call_vote
 from evaluation.cycle.meeting.actions.vote_steps import end_trial_vote, open_trial
 from evaluation.cycle.meeting.errors import NotInPractice, PracticeOnly
 from evaluation.cycle.meeting.models import Meeting, Remark
+from evaluation.cycle.meeting.presenters.script import script_of
 from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import deputies_without_meeting, visible_to
-from evaluation.cycle.meeting.states import RemarkKind
+from evaluation.cycle.meeting.states import RemarkKind, VotingBy
 from evaluation.cycle.meeting.steps import Step
 from evaluation.cycle.result.actions import make_results
 from evaluation.cycle.result.errors import PracticeHasNoResult
@@ -87,3 +88,11 @@ def test_while_somebody_practises_the_real_meeting_is_prepared_as_always(hall: M
     assert set(deputies_without_meeting(here.meeting)) == set(here.assessments)
     here.prepare()
     assert call_vote(meeting=here.meeting, by=here.by).state == "prepared"
+
+
+@pytest.mark.parametrize("way", VotingBy.values)
+def test_the_chair_rehearses_the_lines_of_the_real_way_of_voting(hall: Make, way: str) -> None:
+    here = hall("county")
+    Meeting.objects.update(voting_by=way)
+    script = script_of(start_practice(meeting=here.fresh(), by=here.by))
+    assert (script.by_phone, script.phone_only) == (way != "paper", way == "phone")

@@ -31,9 +31,10 @@ from evaluation.cycle.rectification.todos import APPROVE
 from evaluation.cycle.report.todos import REVISE
 from evaluation.cycle.result.follow_up.queries import publishable
 from evaluation.cycle.result.todos import ACKNOWLEDGE, GIVE_RESULT
+from evaluation.outcomes.appraisal.commending.overtaken import CHECK_THE_CHOICE, has_overtaken_choice
 from evaluation.outcomes.appraisal.commending.papers import choice_of
 from workflows.definitions import flow_of, steps_in
-from workflows.flows.desk_pages import COUNT, PACK, PROGRESS, PUBLICATION, UPWARD
+from workflows.flows.desk_pages import COMMEND, COUNT, PACK, PROGRESS, PUBLICATION, UPWARD
 from workflows.graph import nodes_in_order
 from workflows.kinds import PRIVATE
 from workflows.nodes import AFTER_SEALING, DECIDE, DeskPage
@@ -98,7 +99,11 @@ class Desk:
         for row in self.open_kinds:
             if row.own and (page := self.page_of(row.kind)):
                 by_page[page].append(row)
-        tasks = [*(self._task(page, rows) for page, rows in by_page.items()), *self._publication()]
+        tasks = [
+            *(self._task(page, rows) for page, rows in by_page.items()),
+            *self._publication(),
+            *self._overtaken_choice(),
+        ]
         return sorted(tasks, key=lambda task: task.turn)
 
     def _publication(self) -> Iterator[Task]:
@@ -109,6 +114,12 @@ class Desk:
         if rules_of(self.plan).published_later and publishable().filter(assessment__plan=self.plan).exists():
             delay, step, _rank = self.turn_of(GIVE_RESULT.name)
             yield Task(str(PUBLICATION.title), PUBLICATION.url(self.plan), (delay, step, 2), None)
+
+    def _overtaken_choice(self) -> Iterator[Task]:
+        """Yield the task of checking the outstanding deputies. It comes before any paper that names them."""
+        commends = any(step.stage == Stage.COMMENDATION for step in steps_of(self.plan))
+        if commends and has_overtaken_choice(self.plan):
+            yield Task(str(CHECK_THE_CHOICE), COMMEND.url(self.plan), (), None)
 
     @cached_property
     def next(self) -> Task | None:

@@ -32,6 +32,9 @@ STATED_YEAR: Registry[Callable[[Plan], StatedYear]] = Registry()
 # Whom a meeting chose as outstanding in a plan's year, if anybody.
 OUTSTANDING_DEPUTIES: Registry[Callable[[Plan], Choice | None]] = Registry()
 
+# Whether one of those got a poor result after the choice was last saved.
+HAS_OVERTAKEN_CHOICE: Registry[Callable[[Plan], bool]] = Registry()
+
 # Whether a result was recorded after those figures were stated.
 HAS_STALE_FIGURES: Registry[Callable[[Plan], bool]] = Registry()
 

@@ -10,6 +10,7 @@ class AppraisalConfig(AppConfig):
 
     def ready(self) -> None:
         from evaluation.outcomes.appraisal import reversals, todos  # noqa: F401, PLC0415 - they need the loaded models
+        from evaluation.outcomes.appraisal.commending import overtaken  # noqa: F401, PLC0415
         from evaluation.outcomes.appraisal.working_out import follow_corrected_days, release_rows  # noqa: PLC0415
 
         event_logged.connect(follow_corrected_days)

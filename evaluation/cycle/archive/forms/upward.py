@@ -21,6 +21,7 @@ from evaluation.cycle.archive.comparing.uploads import checks_of
 from evaluation.cycle.archive.filing.downloads import standing_downloads
 from evaluation.cycle.archive.filing.finals import current_final
 from evaluation.cycle.archive.forms.archive import UpwardForm
+from evaluation.cycle.archive.hooks import HAS_OVERTAKEN_CHOICE
 from evaluation.cycle.archive.letters.issuing import letter_of, make_draft
 from evaluation.cycle.archive.models import KeptCopy, Paper, TypedSection, UpwardReport
 from evaluation.cycle.archive.papers.addressee import addressee_of
@@ -136,6 +137,8 @@ class UpwardEntryForm(UpwardForm):
             yield _("The uploaded final version is the report, although it looks like another document.")
         if self.sent is None:
             yield from _unlike_the_download(self.plan, self.cleaned_data.get("addressee", ""))
+        if (self.sent is None or self.cleaned_data.get("refile")) and HAS_OVERTAKEN_CHOICE.answer(self.plan):
+            yield _("The report names as outstanding a deputy who got a poor result after that choice.")
         if self.sent is None and self.plan.is_review:
             waiting = taking_part(self.plan).filter(report__state=ReportState.SUBMITTED)
             if names := join_words(waiting.values_list(subject_name(), flat=True)):

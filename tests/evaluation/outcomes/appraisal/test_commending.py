@@ -1,6 +1,7 @@
 """People choose the outstanding deputies from a ranked list, and the plan and the appraisal share that list."""
 
 from datetime import date
+from functools import partial
 from importlib import import_module
 
 import pytest
@@ -12,12 +13,16 @@ from evaluation.base.roster.models import Mandate
 from evaluation.cycle.archive.actions.issue_letter import issue_letter, withdraw_letter
 from evaluation.cycle.archive.models import KeptCopy
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.result.tally.actions import correct_tally, record_held_meeting
 from evaluation.outcomes.appraisal.actions.appraising import reopen_appraisal
 from evaluation.outcomes.appraisal.commending.actions import commend, take_back_commendation
 from evaluation.outcomes.appraisal.commending.candidates import Candidates
+from evaluation.outcomes.appraisal.commending.overtaken import has_overtaken_choice
 from evaluation.outcomes.appraisal.errors import CommendationIssued
 from evaluation.outcomes.appraisal.models import Commendation
 from evaluation.outcomes.appraisal.rules import RECORDS, RESULT, Source
+from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.evaluation.outcomes.appraisal.test_fixing import begin, change, finalise, row_of
 from tests.evaluation.outcomes.appraisal.test_honours import rate
 from tests.evaluation.outcomes.appraisal.test_result_papers import paper
@@ -198,3 +203,26 @@ def test_one_click_gives_a_commendation_out_until_that_is_taken_back(people, req
     assert text() == given
     assert clerk.post(reverse("take_back_giving", args=[first.code]), follow=True).status_code == 200
     assert ("唐小溪" in text(), "更正" in text(), giving in clerk.get(state).text) == (False, False, True)
+
+
+@pytest.mark.slow
+def test_a_correction_that_makes_a_chosen_deputy_poor_asks_for_the_choice_again(people):
+    stages = [*rules_of(make_plan(people.neighbour, "county")).stages, "commendation"]
+    plan, by = make_plan(people.town, "county", year=timezone.localdate().year, stages=stages), people.insider
+    about, told = make_assessment(plan, people.deputy_mandate), {"notified_on": timezone.localdate()}
+    tally = record_held_meeting(plan=plan, sheet=signed_sheet([about], best=28, **told), by=by)
+    decision = {"decided_by": "镇人大主席团", "decided_on": timezone.localdate(), "mandates": [people.deputy_mandate]}
+    chooses = partial(commend, congress=people.town, year=plan.year, term=plan.term, by=by, **decision)
+
+    def is_asked():
+        page = sign_in(by).get(reverse("year_of", args=[plan.code]))
+        upward = sign_in(by).post(reverse("report_upward", args=[plan.code]), {"reported_on": timezone.localdate()})
+        return "请复核优秀代表名单" in page.text, "测评结果变为较差" in upward.text
+
+    chooses()
+    assert not has_overtaken_choice(plan)
+    worse = signed_sheet([about], best=2, **told)
+    correct_tally(meeting=tally.meeting, corrects=tally.pk, sheet=worse, reason="计票有误", by=by)
+    assert is_asked() == (True, True)
+    chooses()
+    assert is_asked() == (False, False)

@@ -175,6 +175,7 @@ ALLOWED = {
     "base-uri": "'none'",
 }
 POLICY = "; ".join(f"{what} {whom}" for what, whom in ALLOWED.items())
+WITH_FRAMES = frozenset({"list_papers", "write_paper", "read_paper", "kept_copy"})  # the pages that draw a paper
 
 
 class ContentSecurityPolicy:
@@ -185,6 +186,7 @@ class ContentSecurityPolicy:
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         response = self.get_response(request)
-        response.headers.setdefault("Content-Security-Policy", POLICY)
+        has_frame = request.resolver_match is not None and request.resolver_match.url_name in WITH_FRAMES
+        response.headers.setdefault("Content-Security-Policy", f"{POLICY}; frame-src 'self'" if has_frame else POLICY)
         response.headers.setdefault("Permissions-Policy", "camera=(), geolocation=(), microphone=()")
         return response

@@ -16,7 +16,8 @@ UNUSED = {"viewflow"}  # 77 MB of an interface that is replaced; its stray files
 # in the order of the cascade
 STYLES = (
     "values", "base", "layout", "page", "entrance", "buttons", "forms", "notices", "cards", "lists", "opinions",
-    "tables", "drawings", "steps", "time", "sheets", "desk", "frame", "menu", "bars", "spreadsheet", "print",
+    "tables", "drawings", "steps", "time", "sheets", "desk", "frame", "menu", "bars", "spreadsheet", "glance",
+    "print",
 )  # fmt: skip
 ALL_STYLES = "config/ui.css"
 _JOINED = {ALL_STYLES: STYLES, "config/ballot.css": ("values", "base", "page", "buttons", "forms", "notices", "lists")}

@@ -75,7 +75,7 @@ def test_no_address_gives_the_own_untold_result(people, evaluated, monkeypatch):
         upload_final(congress=people.town, plan=about.plan, key=entry.key, files=files, by=people.insider)
         paper = reverse("paper", args=[about.plan.code, entry.key])
         letter = reverse("letter", args=[about.plan.code, entry.key])
-        addresses.waiting += [paper, f"{paper}?as=draft", f"{paper}final/", f"{paper}final/1/", letter]
+        addresses.waiting += [paper, f"{paper}?as=draft", f"{paper}view/", f"{paper}final/", f"{paper}final/1/", letter]
     colleague, readers = sign_in(people.insider), {role: sign_in(member) for role, member in evaluated.items()}
     roads, leaks, starts = [], [], set(addresses.waiting)
     while addresses.waiting:

@@ -8,11 +8,14 @@ import pytest
 import tree_sitter_javascript
 from tree_sitter import Language, Node, Parser
 
+from tests.architecture.test_templates import FRAME_LIBRARIES
+
 ROOT = Path(__file__).parents[2]
 SCRIPTS = [
     file
     for app in ("config", "workflows", "evaluation", "voting")
     for file in sorted((ROOT / app).glob("**/static/**/*.js"))
+    if file.parent != FRAME_LIBRARIES  # where they cannot run, the frame says so and the page offers the download
 ]
 # All syntax that may be used, as the parser names it. Look a construct up before you add it.
 SYNTAX = """

@@ -11,8 +11,14 @@ from tests.walker.walker import states_of
 ROOT = Path(__file__).resolve().parents[2]
 LAYERS = ("config", "workflows", "evaluation", "voting", "documents")
 TEMPLATES = sorted(page for layer in LAYERS for page in ROOT.glob(f"{layer}/**/templates/**/*.html"))
+# Other people's files, which only a paper's sandboxed frame loads. See test_paper_view.py.
+FRAME_LIBRARIES = ROOT / "evaluation/cycle/archive/static/archive/libraries"
 STATIC = sorted(
-    file for layer in LAYERS for kind in ("css", "js") for file in ROOT.glob(f"{layer}/**/static/**/*.{kind}")
+    file
+    for layer in LAYERS
+    for kind in ("css", "js")
+    for file in ROOT.glob(f"{layer}/**/static/**/*.{kind}")
+    if file.parent != FRAME_LIBRARIES
 )
 MAIL = ROOT / "workflows/templates/notices/mail.html"  # mail programs know inline styles only, and no policy
 
@@ -74,6 +80,7 @@ def test_every_page_stands_on_the_common_base() -> None:
     assert whole == [
         "config/templates/base.html",
         "config/templates/errors/plain.html",  # stands where the base itself fails
+        "evaluation/cycle/archive/templates/archive/paper_view.html",  # inside a sandboxed frame
         "evaluation/cycle/meeting/templates/meeting/wall.html",  # no ways, no strip and no foot: only the scene
         _name(MAIL),
     ]

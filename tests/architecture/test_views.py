@@ -26,6 +26,7 @@ BY_HAND = {
         "agree_scrutineers": "a form for each row",
         "officers_action": "one refusal changes the form",
     },
+    "evaluation/cycle/archive/views/viewing.py": {"_frame": "the page of a refusal cannot be framed"},
     "evaluation/cycle/plan/views/editing.py": {"publish_plan": "shows what is missing instead of a form"},
     "evaluation/outcomes/points/views/ledgers.py": {"_received": "a calculation; nothing is done"},
     "evaluation/base/roster/views/tables.py": {

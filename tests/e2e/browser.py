@@ -15,7 +15,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import ConsoleMessage, Error, Locator, Page, Request, Response
+from playwright.sync_api import ConsoleMessage, Error, Frame, Locator, Page, Request, Response
 
 from tests import tools
 
@@ -216,7 +216,16 @@ class Visitor:
 
     @property
     def text(self) -> str:
-        return self.page.locator("body").inner_text()
+        """With that of a paper which the page draws."""
+        return "\n".join(place.locator("body").inner_text() for place in (self.page, *self.drawn_frames))
+
+    @property
+    def drawn_frames(self) -> list[Frame]:
+        frames = self.page.frames[1:]
+        for frame in frames:
+            frame.wait_for_load_state("load")
+            frame.locator("#status", has_text=re.compile("正在打开|Opening")).wait_for(state="detached")
+        return frames
 
     # -- what must be true of every page ------------------------------------------------------
 
@@ -262,6 +271,7 @@ class Visitor:
         return self
 
     def _keep_picture(self) -> None:
+        _drawn = self.drawn_frames
         width = (self.page.viewport_size or {"width": 0})["width"]
         test = os.environ["PYTEST_CURRENT_TEST"].split("::")[-1].split(" ")[0]
         place = self.passed[-1].strip("/").replace("/", "-") or "first"

@@ -20,6 +20,9 @@ TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
 list_papers        GET    200     200    200    404    404   404     404    404    404   | 404    404   404    | in
 paper              GET    200     200    200    404    404   404     404    404    404   | 404    404   404    | in
+view_paper         GET    200     200    200    404    404   404     404    404    404   | 404    404   404    | in
+read_paper         GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
+view_kept_copy     GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 papers_of_kind     GET    set     set    set    404    404   404     404    404    404   | 404    404   404    | in
 write_paper        GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 write_paper        POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
@@ -115,6 +118,8 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     keep_printed(plan, [make_draft(people.town, next(upward_report(plan)))], people.insider)
     copy = {"code": plan.copies_kept.latest("pk").code}
     found |= dict.fromkeys(("kept_copy", "kept_file", "correct_copy", "take_back_acceptance", "take_back_giving"), copy)
+    found |= {"view_kept_copy": copy, "view_paper": {"code": plan.code, "key": "plan"}}
+    found["read_paper"] = {"code": "office", "key": "annual_figures-2026"}
     found["give_out"] = {"code": plan.code, "key": "commendation"}
     found["office_copy"] = {"key": "points_sheet-none"}
     found["papers_of_kind"] = {"code": plan.code, "kind": "feedback_letter"}

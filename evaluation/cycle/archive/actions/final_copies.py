@@ -21,8 +21,8 @@ from evaluation.cycle.archive.filing.finals import current_final, lines_of
 from evaluation.cycle.archive.filing.register import content_of, filed_papers, lock_holder
 from evaluation.cycle.archive.filing.use import GIVEN_BY_HAND, holder_of
 from evaluation.cycle.archive.keeping.final_step import FinalStep
-from evaluation.cycle.archive.keeping.steps import final_steps
-from evaluation.cycle.archive.letters.issuing import Draft, correction_mark, make_draft
+from evaluation.cycle.archive.keeping.steps import final_steps, kind_of_key
+from evaluation.cycle.archive.letters.issuing import Draft, correction_mark, make_draft, scheme_of
 from evaluation.cycle.archive.letters.outgoing import find_paper, stored_entry
 from evaluation.cycle.archive.models import OF_A_FINAL, Holder, KeptCopy, congress_of, plan_of_holder
 from evaluation.cycle.archive.queries import is_sealed
@@ -168,10 +168,11 @@ def give_out(*, congress: Congress, key: str, by: Membership, plan: Plan | None 
 
 
 def to_give_out(congress: Congress, plan: Plan | None, key: str) -> Entry | None:
-    """Return this paper if the office can record that it went out. An uploaded final version is fixed already."""
-    if key.partition("-")[0] not in GIVEN_BY_HAND or (plan and plan.state not in OUT):
+    """Return this paper if the office can record that it went out. An uploaded file is fixed already."""
+    if kind_of_key(key) not in GIVEN_BY_HAND or (plan and plan.state not in OUT):
         return None
-    return None if current_final(congress, plan, key) else find_paper(congress, plan, key)
+    entry = None if current_final(congress, plan, key) else find_paper(congress, plan, key)
+    return None if entry and scheme_of(plan, entry) else entry
 
 
 @action(TAKE_BACK_GIVING)

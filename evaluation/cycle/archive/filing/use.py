@@ -45,7 +45,8 @@ EXTRAS = frozenset(
     }
 )
 ONLY_IF_DOWNLOADED = EXTRAS | {"agenda", "host_script", "decision_rules"}  # no row shows that one of these was used
-GIVEN_BY_HAND = frozenset({"commendation", "appraisal_bulletin"})  # no step gives these out: the office says when
+# No step gives these out: the office says when. A running plan can still be amended, and its 实施方案 says so.
+GIVEN_BY_HAND = frozenset({"implementation_plan", "commendation", "appraisal_bulletin"})
 OF_RECTIFICATION = frozenset(key for key, kind in KINDS.items() if kind.folder.outlasts_sealing)
 
 

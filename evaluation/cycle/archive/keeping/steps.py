@@ -29,7 +29,7 @@ from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import result_beside, results_of
 
 KeyedSteps = Iterator[tuple[str, FinalStep]]
-KIND_OF_KEY = {"bulletin": "result_bulletin", "matters": "matters_letter"}  # other keys begin with their kind
+_KIND_OF_KEY = {"plan": "implementation_plan", "bulletin": "result_bulletin", "matters": "matters_letter"}
 
 
 def final_steps(holder: Holder) -> FinalSteps:
@@ -55,9 +55,14 @@ def _of_plan(plan: Plan) -> FinalSteps:
     return {key: step for key, step in steps.items() if key not in signed and _retention(key) not in destroyed}
 
 
+def kind_of_key(key: str) -> str:
+    """Return the kind of a paper that can become final. Most keys begin with it."""
+    beginning = key.partition("-")[0]
+    return _KIND_OF_KEY.get(beginning, beginning)
+
+
 def _retention(key: str) -> str:
-    kind = key.partition("-")[0]
-    return KINDS[KIND_OF_KEY.get(kind, kind)].retention
+    return KINDS[kind_of_key(key)].retention
 
 
 def _bulletins(plan: Plan) -> KeyedSteps:

@@ -35,7 +35,7 @@ from evaluation.cycle.archive.transitions import (
 from evaluation.cycle.archive.views.papers import may_read_copy, plan_of, readable_copies
 
 
-def _copy(request: MemberRequest, code: str) -> KeptCopy:
+def readable_copy(request: MemberRequest, code: str) -> KeptCopy:
     """For those who may read its paper, or 404."""
     kept = KeptCopy.objects.select_related("plan__congress", "congress", "paper", "by__user")
     copy = get_object_or_404(kept, code=code)
@@ -76,7 +76,7 @@ def _page(by: Membership, copy: KeptCopy, form: BaseForm) -> dict[str, object]:
 @require_http_methods(["GET", "POST"])
 def kept_copy(request: MemberRequest, code: str) -> HttpResponse:
     """POST keeps a paper that was sent as it is, with a reason."""
-    copy, form = _copy(request, code), AcceptanceForm(posted(request))
+    copy, form = readable_copy(request, code), AcceptanceForm(posted(request))
     if request.method == "POST":
         ACCEPT_OUTDATED.permit(request.membership, copy)
     return answer(
@@ -90,21 +90,26 @@ def kept_copy(request: MemberRequest, code: str) -> HttpResponse:
     )
 
 
-@require_safe
-def kept_file(request: MemberRequest, code: str) -> HttpResponse:
-    copy = _copy(request, code)
+def file_of_copy(copy: KeptCopy) -> tuple[str, bytes]:
+    """Return the name and bytes of a copy's file. Raises Http404 for a form, of which no file is kept."""
     if (paper := copy.paper) is None:
         raise Http404
+    return file_of(paper.final) if paper.final else handed_out(paper)
+
+
+@require_safe
+def kept_file(request: MemberRequest, code: str) -> HttpResponse:
+    copy = readable_copy(request, code)
+    name, data = file_of_copy(copy)
     if request.method == "GET":
         copies.note_download(copy)
-    name, data = file_of(paper.final) if paper.final else handed_out(paper)
     return download(data, name, media_type(name))
 
 
 @require_POST
 def correct_copy(request: MemberRequest, code: str) -> HttpResponse:
     """Make the correction of a final paper, and lead to its copy."""
-    copy, seen = _copy(request, code), request.POST.get("seen", "")
+    copy, seen = readable_copy(request, code), request.POST.get("seen", "")
     correction = final_copies.correct_copy(copy=copy, seen=seen, by=request.membership)
     messages.success(request, _("Correction created. Download it and give it to everybody who got the first document."))
     return redirect("kept_copy", correction.code)
@@ -143,7 +148,7 @@ def give_out(request: MemberRequest, code: str, key: str) -> HttpResponse:
 
 @require_POST
 def take_back_giving(request: MemberRequest, code: str) -> HttpResponse:
-    copy = _copy(request, code)
+    copy = readable_copy(request, code)
     then = redirect("list_papers", copy.plan.code) if copy.plan else redirect("office_copy", copy.key)
     final_copies.take_back_giving(copy=copy, by=request.membership)
     messages.success(request, _("This copy no longer counts as given out."))
@@ -152,6 +157,6 @@ def take_back_giving(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def take_back_acceptance(request: MemberRequest, code: str) -> HttpResponse:
-    copies.take_back_acceptance(copy=_copy(request, code), by=request.membership)
+    copies.take_back_acceptance(copy=readable_copy(request, code), by=request.membership)
     messages.success(request, _("Decision taken back. The document needs an answer again."))
     return redirect("kept_copy", code)

@@ -9,8 +9,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from documents.facts import KINDS, Paper
+from documents.finals import lines_of_draft
 from documents.forms.answering import posted
-from documents.preview import preview_of
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
@@ -79,8 +79,7 @@ def _sharing(by: Membership, plan: Plan, meeting: Meeting, shown: Entry) -> list
 
 
 def _page(plan: Plan, entry: Entry, paper: Paper, form: SectionsForm) -> dict[str, object]:
-    blocks = preview_of(render_own(plan.congress, paper))
-    printed = "".join("".join(block.text for block in blocks).split())
+    printed = "".join("".join(lines_of_draft(render_own(plan.congress, paper))).split())
     stored, earlier = {row.section: row for row in typed_in(plan, entry)}, last_years_texts(plan, entry)
     boxes = []
     for section in paper.sections():
@@ -99,4 +98,4 @@ def _page(plan: Plan, entry: Entry, paper: Paper, form: SectionsForm) -> dict[st
             )
         )
     is_fixed = fixed_record(plan.congress, plan, entry) is not None
-    return {"plan": plan, "entry": entry, "boxes": boxes, "blocks": blocks, "is_fixed": is_fixed}
+    return {"plan": plan, "entry": entry, "boxes": boxes, "is_fixed": is_fixed}

@@ -125,7 +125,7 @@ def test_the_year_is_not_late_while_deputies_may_still_object(poor, people, sign
     assert {stage["label"]: stage["state"] for stage in year.stages}[stage_title(Stage.FEEDBACK)] == "now"
     year.next_deadline = (days_ago(0) + timedelta(1), 1)
     assert year.next_day == days_ago(0)
-    assert f'"state wait">{poor.grade}' in signed_in(people.insider).get(reverse("year_of", args=[plan.code])).text
+    assert f'"state late">{poor.grade}' in signed_in(people.insider).get(reverse("year_of", args=[plan.code])).text
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.queries import rules_of
 from tests.evaluation.cycle.rectification.five import FIVE, LAMPS, raise_five
 from tests.people import sign_in
-from tests.workflows.test_open_measures import after_the_meeting, year_of
+from tests.workflows.test_open_measures import after_the_meeting, report_of, year_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 OFFER = "增加整改阶段"
@@ -28,7 +28,7 @@ def test_the_problems_can_be_ticked_beside_the_report_and_are_not_printed_untick
     raise_five(after_the_meeting(plan))
     page = sign_in(people.insider).get(reverse("write_paper", args=[plan.code, "upward"]))
     assert [problem in page.text for problem in FIVE] == [True] * 5
-    assert not any(problem in block.text for block in page.context["blocks"] for problem in FIVE)
+    assert [problem for problem in FIVE if problem in report_of(plan)] == []
 
 
 def test_a_problem_about_two_deputies_is_offered_once_and_counted_twice(people):
@@ -37,4 +37,4 @@ def test_a_problem_about_two_deputies_is_offered_once_and_counted_twice(people):
     heard_on, other = raise_five(about)[LAMPS].heard_on, plan.assessments.exclude(pk=about.pk).get()
     Opinion.objects.create(assessment=other, text=f"{LAMPS}。", heard_on=heard_on, is_problem=True, state="kept")
     text = sign_in(people.insider).get(reverse("write_paper", args=[plan.code, "upward"])).text
-    assert (text.count(LAMPS), text.count("共提出问题6项")) == (1, 1)
+    assert (text.count(LAMPS), report_of(plan).count("共提出问题6项")) == (1, 1)

@@ -10,6 +10,7 @@ urlpatterns = [
     path("plans/<slug:code>/reports/<int:number>/progress/", batches.batch_progress, name="batch_progress"),
     path("reports/<slug:code>/", reading.report, name="report"),
     path("reports/<slug:code>/versions/<int:old>/<int:new>/", reading.compare_versions, name="compare_versions"),
+    path("reports/<slug:code>/beside/", reading.report_beside, name="report_beside"),
     path("reports/<slug:code>/original/", originals.add_original, name="add_original"),
     path("reports/<slug:code>/original/<int:number>/", originals.report_original, name="report_original"),
     path("reports/<slug:code>/write/", writing.write_report, name="write_report"),

@@ -20,6 +20,7 @@ record_paper_report POST  422     403    404    403    404   404     404    404 
 take_back_submission POST 409     403    404    403    404   404     404    404    404   | 404    404   404    | in
 batch_progress     GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
 report             GET    200     200    404    200    404   404     404    404    404   | 404    404   404    | in
+report_beside      GET    200     200    404    200    404   404     404    404    404   | 404    404   404    | in
 report_original    GET    200     200    404    200    404   404     404    404    404   | 404    404   404    | in
 add_original       GET    409     403    404    403    404   404     404    404    404   | 404    404   404    | in
 add_original       POST   422     403    404    403    404   404     404    404    404   | 404    404   404    | in

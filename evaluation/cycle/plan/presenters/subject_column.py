@@ -1,12 +1,21 @@
-"""The column of a list that names the subject of an assessment."""
+"""The column or cell that names the subject of an assessment."""
 
 from typing import Any
 
 from django.db.models import QuerySet
+from django.urls import reverse
 from django.utils.functional import Promise
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
 
 from evaluation.base.core.tables import Column
+from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.subjects import subject_order
+
+
+def link_to_subject(about: Assessment) -> SafeString:
+    """Return the subject's name as a link to the page that tells their year."""
+    return format_html('<a href="{}">{}</a>', reverse("assessment", args=[about.code]), about.subject.name)
 
 
 class SubjectColumn(Column):

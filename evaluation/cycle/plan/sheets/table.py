@@ -56,7 +56,6 @@ def table_of(sheet: Sheet) -> SafeString:
     rows = [_row(row, columns, new_row % place, is_faulty=row in faulty) for place, row in enumerate(sheet.rows, 1)]
     blank = _row(sheet.row_class(sheet, f"new{_NUMBER}"), columns, new_row % _NUMBER) if sheet.blank_rows else ""
     facts: dict[str, object] = {"columns": columns, "rows": SafeString("\n".join(rows)), "blank": SafeString(blank)}
-    facts["texts"] = sheet.texts
     facts["has_folded"] = any(column.is_folded for column in columns)
     facts["may_repeat"] = sheet.row_class.may_repeat
     table = render_to_string("plan/sheet_table.html", {**facts, **_KNOWN_WORDS})

@@ -21,6 +21,7 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.presenters.subject_column import link_to_subject
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
 from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
@@ -68,9 +69,8 @@ class _ReportRow(SheetRow):
     def prepare(self) -> None:
         entry, about = self.entry, self.item.assessment
         file = self.sheet.dropped.proposed.get(self.item.pk)
-        link = format_html('<a href="{}">{}</a>', reverse("report", args=[about.code]), about.subject.name)
         seen = format_html('<input type="hidden" name="{}" value="{}">', self.add_prefix("seen"), entry.stamp)
-        self.show(about=link)
+        self.show(about=link_to_subject(about))
         if file:
             self.initial["received"] = proposed(file.pk)
         elif not entry.may_record:
@@ -137,9 +137,13 @@ class _ReportRow(SheetRow):
             self.initial["decision"], self.below = proposed(_LATER), self._link_to_review()
 
     def _link_to_text(self) -> str:
-        if not self.text_beside:
-            return ""
-        return format_html(' <a href="#{}">{}</a>', self.add_prefix("text"), pgettext("link to a report", "Text"))
+        """Return the link by which `beside.js` chooses the row. Without scripts it leads to the text or the report."""
+        code, words = self.item.assessment.code, pgettext("link to a report", "Text")
+        address = f"#{self.add_prefix('text')}" if self.text_beside else reverse("report", args=[code])
+        if not (self.text_beside or self.entry.version):
+            return format_html(' <a href="{}">{}</a>', address, pgettext("link to a report", "Details"))
+        stored = reverse("report_beside", args=[code]) if self.entry.version else ""
+        return format_html(' <a href="{}" data-reads="{}">{}</a>', address, stored, words)
 
     def _link_to_review(self) -> str:
         address = reverse("review_report", args=[self.item.assessment.code])
@@ -294,6 +298,11 @@ class ReportSheet(Sheet):
             del self.fields["day"], self.columns["day"]
         elif not (records or reviews):
             del self.fields["day"]
+
+    @property
+    def has_reading(self) -> bool:
+        """Return whether there is any report to read beside the rows."""
+        return bool(self.texts) or any(entry.version for entry in self.entries.values())
 
     @property
     def is_open(self) -> bool:

@@ -4,6 +4,7 @@ from django.db.models import Exists, OuterRef
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404, render
 from django.utils.functional import SimpleLazyObject
+from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from evaluation.base.core.tables import render_list
@@ -48,6 +49,13 @@ def list_reports(request: MemberRequest) -> HttpResponse:
 @require_safe
 def report(request: MemberRequest, code: str) -> HttpResponse:
     return render(request, "report/report.html", marking(page_of(request, code)))
+
+
+@never_cache
+@require_safe
+def report_beside(request: MemberRequest, code: str) -> HttpResponse:
+    """Return the part of a page that shows this report beside the sheet."""
+    return render(request, "report/beside.html", marking(page_of(request, code)))
 
 
 @require_safe

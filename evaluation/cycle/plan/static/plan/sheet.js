@@ -41,11 +41,6 @@
   table.addEventListener("click", ({ target }) => {
     if (target.matches("[aria-expanded]")) unfold(target.closest("tbody"), target.getAttribute("aria-expanded") === "false");
   });
-  // the link in a row also unfolds its text beside the rows
-  table.addEventListener("click", ({ target }) => {
-    const summary = target.hash && document.getElementById(target.hash.slice(1));
-    if (summary && summary.closest(".reading")) summary.parentElement.open = true;
-  });
   // nothing that was pasted or brought back stays out of sight
   table.addEventListener("input", ({ target }) => {
     if (target.closest("[data-more]:not([data-open])") && (target.type === "checkbox" || target.value)) unfold(target.closest("tbody"), true);

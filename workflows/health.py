@@ -238,12 +238,6 @@ def _who_backs_up() -> str | Promise:
     return _("Ask the person who looks after the server to run the “back_up” command.")
 
 
-def overdue_backup() -> list[HealthCheck]:
-    """Return the failing backup checks, for the home page of a user who can back up. Demonstration data has none."""
-    unwell = [sign for sign in backup_checks(may_save=True) if not sign.well]
-    return unwell if unwell and holds_real_data() else []
-
-
 def problems_to_report() -> list[HealthCheck]:
     """Return the failing checks that administrators should be notified of.
 

@@ -13,6 +13,7 @@ urlpatterns = [
     path("tour/", tour.tour, name="tour"),
     path("year/", views.year, name="year"),
     path("year/<slug:code>/", views.year_of, name="year_of"),
+    path("year/<slug:code>/outcome/", views.year_outcome, name="year_outcome"),
     path("year/<slug:code>/pictures/", views.year_charts, name="year_charts"),
     path("year/<slug:code>/pictures/<slug:name>.svg", views.year_picture, name="year_picture"),
     path("year/<slug:code>/page.<slug:kind>", views.year_page, name="year_page"),

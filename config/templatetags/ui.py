@@ -223,7 +223,10 @@ def facts(pairs: Iterable[tuple[Any, Any]]) -> dict[str, Any]:
 
 @register.inclusion_tag("ui/figures.html")
 def figures(items: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
-    """`items`: mappings with `label`, `value` and perhaps `late`: the few numbers that matter on a page."""
+    """Render the few numbers that matter on a page: mappings with `label` and `value`.
+
+    One may be `late`, lead to a `url`, and have an `aside` or a warning `note` with its own `note_url`.
+    """
     return {"items": items}
 
 

@@ -26,6 +26,7 @@ QUERIES = 25  # a page with a query for each row has more in the rehearsed year
 OF_A_YEAR = {"figures as Excel": 35, "own_return as Excel": 35, "export_archive_index": 40}
 # pages that gather a whole paper, and the two lists with everybody's points, which count anew if they are behind
 DO_MORE = {"letter": 130, "write_paper": 130, "kept_copy": 130, "points": 40, "term_table": 50}
+DO_MORE |= {"assessment": 60, "year_outcome": 50}  # they gather every stage of a year: see test_at_a_glance.py
 DO_MORE["own_return"] = DO_MORE["own_figures"] = OF_A_YEAR["own_return as Excel"]  # they show that whole file
 MACHINE_DATE = re.compile(r"\b20\d\d-\d\d-\d\d\b")
 OF_ONE = re.compile(r"\?(?:about|meeting)=")  # another page under the same name

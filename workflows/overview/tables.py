@@ -2,7 +2,9 @@
 
 from typing import TYPE_CHECKING, Any
 
+from django.db.models import Q, prefetch_related_objects
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.html import escape, format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext
@@ -12,14 +14,18 @@ from documents.statements.problems import ProblemCounts
 from evaluation.base.core.tables import Column, NumberColumn, Table
 from evaluation.base.core.wording import labelled
 from evaluation.cycle.meeting.states import MeetingState
-from evaluation.cycle.plan.ballots.poor_results import poor_grades
 from evaluation.cycle.plan.presenters.subject_column import SubjectColumn
-from evaluation.cycle.plan.states import Delivery, Participation
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.states import Delivery, Participation, Stage
 from evaluation.cycle.plan.subjects import subject_columns, subject_search
+from evaluation.cycle.plan.wording import days_words
 from evaluation.cycle.rectification.problems.account import accounts_of
 from evaluation.cycle.report.states import ReportState
-from evaluation.cycle.result.queries import visible_to as results_visible_to
+from evaluation.cycle.result.grading.poor_results import is_poor_result
+from evaluation.cycle.result.queries import fed_back_on, letter_follows
 from evaluation.cycle.result.states import ResultState
+from workflows.overview.vote_bars import keys_of, vote_bar
+from workflows.overview.year_results import YearResults, readable_results
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -28,7 +34,7 @@ if TYPE_CHECKING:
     from workflows.overview.subordinates import Subordinate
     from workflows.overview.year import Year
 
-    Stage = Callable[[Any, Year], tuple[object, str]]  # returns a cell's value and its CSS class, such as "late"
+    Cell = Callable[[Any, Year], tuple[object, str]]  # returns a cell's value and its CSS class, such as "late"
 
 
 def report(assessment: Any, year: Year) -> tuple[object, str]:
@@ -48,7 +54,7 @@ def report(assessment: Any, year: Year) -> tuple[object, str]:
 
 
 def opinions(assessment: Any, _year: Year) -> tuple[object, str]:
-    return assessment.opinions_kept, "done" if assessment.opinions_kept else ""
+    return assessment.opinions_kept, ""
 
 
 def meeting(assessment: Any, _year: Year) -> tuple[object, str]:
@@ -56,18 +62,29 @@ def meeting(assessment: Any, _year: Year) -> tuple[object, str]:
     return (MeetingState(state).label, "done" if state == MeetingState.CLOSED else "now") if state else (None, "")
 
 
-def result(assessment: Any, year: Year) -> tuple[object, str]:
-    """Return the cell for a deputy's result. A user who may not read the result sees only that it was counted."""
+def result(assessment: Any, _year: Year) -> tuple[object, str]:
+    """Return a deputy's result in words. A user who may not read the result sees only that it was counted."""
     vote_result = getattr(assessment, "result", None)
     if vote_result is None:
         return None, ""
     if not assessment.reads_result:
-        return gettext("counted"), "done"
+        return gettext("counted"), ""
     by_hand = vote_result.tally.way if vote_result.tally else ""
-    text = " · ".join(filter(None, [vote_result.summary, str(ResultState(vote_result.state).label), by_hand]))
-    if vote_result.state == ResultState.DISPUTED:
-        return text, "late"
-    return text, "wait" if vote_result.is_last or vote_result.grade in poor_grades(year.rules) else "done"
+    return " · ".join(filter(None, [vote_result.summary, str(ResultState(vote_result.state).label), by_hand])), ""
+
+
+def feedback(assessment: Any, year: Year) -> tuple[object, str]:
+    """Return the day of the feedback, or that it is owed or objected to. It has the readers of the result."""
+    if not assessment.reads_result:
+        return None, ""
+    vote_result = assessment.result
+    if vote_result.state == ResultState.DISPUTED and not assessment.is_folded:
+        return ResultState.DISPUTED.label, "late"
+    if day := fed_back_on(vote_result):
+        return days_words(day, day, year.plan.year), ""
+    if Stage.FEEDBACK in assessment.plan.on_paper:
+        return gettext("Stage done on paper"), ""
+    return gettext("No feedback yet"), "wait"
 
 
 def items(assessment: Any, _year: Year) -> tuple[object, str]:
@@ -87,7 +104,7 @@ def items(assessment: Any, _year: Year) -> tuple[object, str]:
 class StageColumn(Column):
     """A column that shows each deputy's state in one stage. It is empty for a deputy who no longer takes part."""
 
-    def __init__(self, verbose_name: Any, stage: Stage, **options: Any) -> None:
+    def __init__(self, verbose_name: Any, stage: Cell, **options: Any) -> None:
         super().__init__(verbose_name, **options)
         self.stage = stage
 
@@ -102,8 +119,22 @@ class StageColumn(Column):
         return self.stage(record, table.year) if record.participation == Participation.ACTIVE else (None, "")
 
 
+def _rows_behind(year: Year, figure: str) -> Q:
+    if figure == "poor":
+        return Q(pk__in=[result.assessment_id for result in YearResults(year).poor])
+    return {
+        "reported": Q(report__state=ReportState.ACCEPTED),
+        "counted": Q(result__isnull=False),
+        "late": Q(is_late=True),
+        "escalated": Q(is_escalated=True),
+    }.get(figure, Q())
+
+
 class YearTable(Table):
-    """The year's overview, with a row for each deputy and a column for each stage."""
+    """The year's overview, with a row for each deputy and a column for each stage.
+
+    `show` keeps only the rows behind one figure: reported, counted, late, escalated or poor.
+    """
 
     list_key = "overview.year"
     search = subject_search()
@@ -111,13 +142,22 @@ class YearTable(Table):
     looks = "cards brief named"
     reads = (
         "code",
+        "plan",
         "participation",
         "participation_reason",
         "delivery",
         "group__name",
         "report__state",
         "report__waiver_reason",
+        "report__accepted__words_low",
+        "report__accepted__saved_at",
+        "report__accepted__on_paper",
         "result__state",
+        "result__abstained",
+        "result__invalid_rows",
+        "result__due",
+        "result__present",
+        "result__notified_at",
         "result__grade",
         "result__standing_json",
         "result__tally__times_typed",
@@ -129,15 +169,18 @@ class YearTable(Table):
     is_late = Column(_("Late"), visible=False)
     report = StageColumn(_("Report"), report)
     opinions = StageColumn(_("Opinions"), opinions)
-    meeting = StageColumn(_("Meeting"), meeting)
+    meeting = StageColumn(_("Meeting"), meeting, visible=False)
     result = StageColumn(_("Vote"), result)
+    feedback = StageColumn(_("Feedback"), feedback, exclude_from_export=True)
     items = StageColumn(_("Rectification"), items, exclude_from_export=True)
     items_all = Column(_("Problems raised"), visible=False)
     items_over = Column(_("Problems no longer open"), visible=False)
 
-    def __init__(self, year: Year) -> None:
-        super().__init__(year.lines, exclude=year.stages_left_out)
-        self.year, self.title = year, year.plan.title
+    def __init__(self, year: Year, show: str = "") -> None:
+        behind_figure = _rows_behind(year, show)
+        super().__init__(year.lines.filter(behind_figure), exclude=year.stages_left_out)
+        self.year, self.title, self.is_filtered = year, year.plan.title, bool(behind_figure)
+        self.keys: list[tuple[str, str]] = []  # the key to the bars, once a row has one
 
     def complete(self, rows: Sequence[Any]) -> None:
         """Add to each row whether the user may read its result, and its counts of problems.
@@ -147,16 +190,58 @@ class YearTable(Table):
         unrated = {Delivery.WRITTEN} if not self.year.rules.written_on_ballot and self.year.counts["graded"] else ()
         begun = [row for row in rows if row.items_all or getattr(row, "result", None) or row.delivery in unrated]
         accounts = accounts_of(begun) if begun and "items" not in self.year.stages_left_out else {}
-        graded = [row.pk for row in rows if getattr(row, "result", None)]
-        readable = results_visible_to(self.year.reader).filter(assessment__in=graded) if graded else None
-        read = set() if readable is None else set(readable.values_list("assessment", flat=True))
+        self._add_results(rows)
         for row in rows:
-            row.reads_result = row.pk in read
             counts = accounts[row.pk].counts if row.pk in accounts else ProblemCounts()
             row.items_all, row.items_disputed = counts.raised, counts.disputed
             row.items_declined, row.items_carried = counts.not_taken_up, counts.carried
             unmended = counts.still_open + counts.undecided + counts.carried + counts.disputed
             row.items_over = counts.raised - unmended
+
+    def _add_results(self, rows: Sequence[Any]) -> None:
+        graded = [row.pk for row in rows if getattr(row, "result", None)]
+        readable = readable_results(self.year).filter(assessment__in=graded).values_list("assessment", "is_folded")
+        folded = dict(readable) if graded else {}
+        for row in rows:
+            row.plan = self.year.plans[row.plan_id]
+            row.reads_result, row.is_folded = row.pk in folded, folded.get(row.pk, False)
+        if folded and not self.exported:
+            results = [row.result for row in rows if row.reads_result]
+            has_letters = any(map(letter_follows, self.year.plans.values()))
+            prefetch_related_objects(results, "grades", *["handovers"] * has_letters)
+            self.keys = keys_of(self.year.rules.scale) if any(result.grades.all() for result in results) else []
+
+    def render_report(self, record: Any, column: StageColumn) -> object:
+        """Show an accepted report's words and day, to the plan's own congress."""
+        version = record.report.accepted if hasattr(record, "report") else None
+        if not (version and self.year.inside and record.participation == Participation.ACTIVE):
+            return column.render(record, self)
+        day = timezone.localdate(version.saved_at)
+        length = gettext("On paper") if version.on_paper else gettext("%(count)s words") % {"count": version.words_low}
+        return format_html("{} <small>{}</small>", length, days_words(day, day, self.year.plan.year))
+
+    def render_result(self, record: Any, column: StageColumn) -> object:
+        """Show the votes and the grade. Until there is a result, show how far the deputy's meeting has come."""
+        if record.participation != Participation.ACTIVE or (hasattr(record, "result") and not record.reads_result):
+            return column.render(record, self)
+        if not record.reads_result:
+            return meeting(record, self.year)[0]
+        is_poor = is_poor_result(record.result, rules_of(record.plan))
+        grade = record.result.summary or (gettext("Poor result") if is_poor else "")
+        badge = format_html('<b class="state late">{}</b>', grade) if is_poor else grade
+        shown = format_html("{} {}", vote_bar(record.result, self.year.rules.scale), badge)
+        if record.is_folded:
+            return format_html("<details><summary>{}</summary>{}</details>", gettext("counted"), shown)
+        return shown
+
+    def render_items(self, record: Any, column: StageColumn) -> object:
+        return self._leading_to("measures", record, column.render(record, self))
+
+    def _leading_to(self, chapter: str, record: Any, figure: object) -> object:
+        """Return a figure as a link to its rows on the deputy's page."""
+        if not (figure and self.year.inside):
+            return figure
+        return format_html('<a href="{}#{}">{}</a>', reverse("assessment", args=[record.code]), chapter, figure)
 
     def render_name(self, record: Any, value: str) -> SafeString:
         parts = [escape(value)]
@@ -174,7 +259,7 @@ class YearTable(Table):
 
     def render_opinions(self, record: Any, column: StageColumn) -> object:
         """Show the number of opinions and, if it differs, the number collected before the meeting."""
-        total = column.render(record, self)
+        total = self._leading_to("opinions", record, column.value(record, self))
         if total is None or record.opinions_collected == record.opinions_kept:
             return total
         part = gettext("collected beforehand: %d") % record.opinions_collected

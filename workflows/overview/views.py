@@ -1,7 +1,6 @@
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 
-from django.conf import settings
 from django.contrib import messages
 from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpResponse
@@ -21,19 +20,20 @@ from evaluation.base.core.tables import render_list, rows_as_excel
 from evaluation.base.core.views import only_for
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Level, Role
-from evaluation.base.roster.transitions import CREATE_CONGRESS
 from evaluation.base.roster.views.keepers import administrator_of, backup_keeper_of
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.own_steps.declaring import has_own_steps
 from evaluation.cycle.plan.queries import has_joined, plans_seen_by, running_plan
-from evaluation.cycle.plan.states import NO_YEAR, PlanState
+from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR, PlanState
 from evaluation.cycle.plan.transitions import REMIND
 from evaluation.cycle.review.queries import reviews_visible_to
 from evaluation.cycle.single.presenters import home_card
 from evaluation.outcomes.figures.county.presenters import READERS_OF_RETURNS, SumPage
 from evaluation.outcomes.figures.returns.years import years_of
 from workflows.deployment import is_deploying, unfinished_deployment
-from workflows.health import health_checks, overdue_backup, slow_checks
+from workflows.health import health_checks, slow_checks
+from workflows.overview.coming_days import coming_days
+from workflows.overview.computer import computer_facts
 from workflows.overview.confirming_date import clock_facts
 from workflows.overview.desk import desks_of, stage_links
 from workflows.overview.health_of_documents import document_checks
@@ -45,10 +45,12 @@ from workflows.overview.port_change import port_change_facts
 from workflows.overview.reminding import awaited, dated_todos, next_day, text_for_group, to_chase
 from workflows.overview.reminding import remind_people as remind
 from workflows.overview.results_table import results_table
+from workflows.overview.round_brief import brief_of
 from workflows.overview.subordinates import ABOVE, progress_of_subordinates
 from workflows.overview.tables import SubordinatesTable, YearTable
-from workflows.overview.year import Year, stages_asked, steps_with_days
+from workflows.overview.year import Year, has_running_meeting, stages_asked, steps_with_days
 from workflows.overview.year_charts import YearCharts
+from workflows.overview.year_outcome import YearOutcome
 from workflows.overview.year_page import YearPage
 
 
@@ -63,9 +65,6 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         [] if home.unfinished_years else onboarding_steps(who, home.draft, [year.plan.pk for year in home.years])
     )
     is_above = who.role in ABOVE
-    problems = [sign for sign in health_checks() if not sign.well] if CREATE_CONGRESS.role_may(who) else []
-    a_day_ago = timezone.now() - timedelta(days=1)  # new administrators are not asked for a backup on their first day
-    settled = [by for by in request.memberships if by.role == Role.ADMINISTRATOR and by.user.date_joined < a_day_ago]
     # An office that has had a year before gets a single step.
     next_year = onboarding[0] if len(onboarding) == 1 else None
     facts = {
@@ -83,10 +82,8 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         "done": done_by(who),
         **port_change_facts(who),
         **clock_facts(request),
-        "signs": [
-            *problems,
-            *(overdue_backup() if backup_keeper_of(request, None if settings.KEEPS_COPIES else settled) else ()),
-        ],
+        **computer_facts(request),
+        "coming": coming_days(who, home.years),
     }
     return render(request, "workflows/my_todos.html", facts)
 
@@ -130,7 +127,11 @@ def plan_of(request: MemberRequest, code: str) -> Plan:
     reminds = REMIND.flag(request.membership)  # whether to show the reminder button
     plans = plans_seen_by(request.membership).select_related("term")
     plans = plans.annotate(
-        reminds=reminds, is_deploying=is_deploying(), has_joined=has_joined(), has_own_steps=has_own_steps()
+        reminds=reminds,
+        is_deploying=is_deploying(),
+        has_joined=has_joined(),
+        has_own_steps=has_own_steps(),
+        has_running_meeting=has_running_meeting(),
     )
     return get_object_or_404(plans, code=code)
 
@@ -198,7 +199,21 @@ def year_of(request: MemberRequest, code: str) -> HttpResponse:
         "to_chase": to_chase(dated, request.membership) if dated else 0,
         "plan": plan,
     }
-    return render_list(request, YearTable(shown), "workflows/year.html", facts)
+    return render_list(request, YearTable(shown, request.GET.get("show", "")), "workflows/year.html", facts)
+
+
+@require_safe
+def year_outcome(request: MemberRequest, code: str) -> HttpResponse:
+    """Show what came of the year so far, and who is still awaited. The year's page loads this beside its rows."""
+    plan, who = plan_of(request, code), request.membership
+    if plan.congress_id != who.congress_id or not plan.is_year:
+        raise Http404
+    prefetch_related_objects([plan], steps_with_days())
+    outcome = YearOutcome(Year(plan, who))
+    awaited_here = [sort for sort in HomePage(who, (), outcome.year.today).waiting if sort.plan == plan]
+    has_brief = outcome.sees_whole and plan.state in IN_FORCE
+    facts = {"plan": plan, "outcome": outcome, "waiting": awaited_here, "brief": brief_of(outcome) if has_brief else ""}
+    return render(request, "workflows/year_outcome.html", facts)
 
 
 @require_safe

@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Case, CharField, Count, Exists, Min, OuterRef, Prefetch, Q, QuerySet, Subquery, Value, When
 from django.db.models.functions import Cast, Coalesce, Concat
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -17,13 +18,14 @@ from evaluation.base.core.tables import number_of
 from evaluation.base.core.todos import owed
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.meeting.models import AgendaItem
+from evaluation.cycle.meeting.models import AgendaItem, Meeting
 from evaluation.cycle.meeting.queries import rated_in
+from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.opinion.outstanding import with_open_poster
 from evaluation.cycle.opinion.queries import current_closings, number_heard, released
 from evaluation.cycle.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
 from evaluation.cycle.plan.on_paper import has_reports_on_paper, stages_on_paper
-from evaluation.cycle.plan.queries import counted_in, own_part, rules_of, schedule_of
+from evaluation.cycle.plan.queries import counted_in, counting_in, own_part, rules_of, schedule_of
 from evaluation.cycle.plan.stages import known_stages
 from evaluation.cycle.plan.states import SEALED, Participation, PlanState, Stage
 from evaluation.cycle.plan.steps import done_on, is_demanded, listed_stages, steps_of
@@ -62,6 +64,12 @@ def stages_asked(plans: Sequence[Plan], todos: Iterable[Any] | None = None) -> d
 def period_of_plan(plan: OuterRef) -> Concat:
     """Return what `period_of` returns, as an expression for the plan of an outer query."""
     return Concat(Value("plan:"), Cast(plan, CharField()))
+
+
+def has_running_meeting() -> Exists:
+    """Return an annotation for plans: a meeting of the year is under way. Under this name it spares `Year` a query."""
+    of_the_year = Q(plan=OuterRef("pk")) | Q(plan__part_of=OuterRef("pk"))
+    return Exists(Meeting.objects.filter(of_the_year, state=MeetingState.UNDER_WAY))
 
 
 def of_the_stage(todos: QuerySet[Todo]) -> QuerySet[Todo]:
@@ -157,6 +165,7 @@ class Year:
         opinions = Stage.OPINIONS in self.listed and self.inside
         items = Stage.RECTIFICATION in self.listed
         shown = {"report": Stage.DRAFTING in self.listed, "opinions": opinions}
+        shown["feedback"] = Stage.FEEDBACK in self.listed and self.inside
         shown |= dict.fromkeys(("items", "items_all", "items_over"), items)
         return [column for column, is_shown in shown.items() if not is_shown]
 
@@ -164,6 +173,21 @@ class Year:
     def _seen(self) -> Q:
         """Return a Q for the assessments that the reader sees. One in a joined meeting replaces the year's own."""
         return own_part(self.reader) & counted_in(self.plan)
+
+    @cached_property
+    def plans(self) -> dict[int, Plan]:
+        """Return the plan and those of the meetings that joined it, by ID. Each has its own rules."""
+        joined = counting_in(self.plan).in_bulk() if getattr(self.plan, "has_joined", True) else {}
+        return joined | {self.plan.pk: self.plan}
+
+    @cached_property
+    def has_running_meeting(self) -> bool:
+        known = getattr(self.plan, "has_running_meeting", None)
+        return Plan.objects.filter(has_running_meeting(), pk=self.plan.pk).exists() if known is None else bool(known)
+
+    def address_of(self, shown: str) -> str:
+        """Return the address of the year's page with only some of its rows: see `YearTable`."""
+        return reverse("year_of", args=[self.plan.code], query={"show": shown})
 
     @property
     def assessments(self) -> QuerySet[Assessment]:
@@ -306,12 +330,23 @@ class Year:
         of = counts["deputies"]
         shown: list[dict[str, object]] = [
             {"label": _("Deputies"), "value": of},
-            {"label": self.accepted_label, "value": f"{counts['accepted']}/{of}"},
-            {"label": _("Counted"), "value": f"{counts['graded']}/{counts['rated']}"},
-            {"label": _("Late"), "value": counts["late"], "late": bool(counts["late"])},
+            {"label": self.accepted_label, "value": f"{counts['accepted']}/{of}", "url": self.address_of("reported")},
+            {
+                "label": _("Counted"),
+                "value": f"{counts['graded']}/{counts['rated']}",
+                "url": self.address_of("counted"),
+            },
+            {"label": _("Late"), "value": counts["late"], "late": bool(counts["late"]), "url": self.address_of("late")},
         ]
         if counts["escalated"]:
-            shown.append({"label": _("Rectification escalated"), "value": counts["escalated"], "late": True})
+            shown.append(
+                {
+                    "label": _("Rectification escalated"),
+                    "value": counts["escalated"],
+                    "late": True,
+                    "url": self.address_of("escalated"),
+                }
+            )
         return shown
 
     @property
@@ -343,7 +378,9 @@ def _lines(seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment]:
     """
     places = AgendaItem.objects.filter(assessment=OuterRef("pk"), meeting__practice_of=None)
     places = places.order_by("-meeting__starts_at", "-pk")
-    assessments = Assessment.objects.filter(seen).select_related("mandate__deputy", "group", "report", "result__tally")
+    assessments = Assessment.objects.filter(seen).select_related(
+        "mandate__deputy", "group", "report__accepted", "result__tally"
+    )
     todos = Todo.objects.filter(subject_type="plan.assessment", subject_id=OuterRef("pk")).order_by()
     return assessments.annotate(
         is_late=late,

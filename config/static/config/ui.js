@@ -185,22 +185,24 @@
   }
 
   // the clipboard's own interface exists only over https; a selection can be copied over plain http too
-  for (const button of document.querySelectorAll("[data-copy]")) {
+  const offerCopying = () => { for (const button of document.querySelectorAll("[data-copy]")) button.hidden = false; };
+  offerCopying();
+  document.addEventListener("htmx:afterSettle", offerCopying);
+  document.addEventListener("click", ({ target }) => {
+    const button = target.closest("[data-copy]");
+    if (!button) return;
     const text = button.parentElement.querySelector("textarea");
-    button.hidden = false;
-    button.addEventListener("click", () => {
-      const wasHidden = text.hidden;
-      text.hidden = false;
-      text.focus({ preventScroll: true });
-      text.setSelectionRange(0, text.value.length);
-      const isCopied = document.execCommand("copy");
-      for (const other of document.querySelectorAll(".copy [role=status]")) other.textContent = "";
-      button.nextElementSibling.textContent = isCopied ? button.dataset.copy : button.dataset.notCopied;
-      if (!isCopied) return;
-      text.hidden = wasHidden;
-      button.focus();
-    });
-  }
+    const wasHidden = text.hidden;
+    text.hidden = false;
+    text.focus({ preventScroll: true });
+    text.setSelectionRange(0, text.value.length);
+    const isCopied = document.execCommand("copy");
+    for (const other of document.querySelectorAll(".copy [role=status]")) other.textContent = "";
+    button.nextElementSibling.textContent = isCopied ? button.dataset.copy : button.dataset.notCopied;
+    if (!isCopied) return;
+    text.hidden = wasHidden;
+    button.focus();
+  });
 
   // a password may be looked at, where nobody else looks
   for (const button of document.querySelectorAll("[data-reveal]")) {

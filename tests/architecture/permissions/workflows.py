@@ -19,6 +19,7 @@ tour               GET    404     404    404    404    404   404     404    404 
 tour               POST   404     404    404    404    404   404     404    404    404   | 404    404   404    | in
 year               GET    set     set    set    404    404   404     404    set    set   | set    404   set    | in
 year_of            GET    200     200    200    404    404   404     404    200    200   | 404    404   200    | in
+year_outcome       GET    200     200    200    404    404   404     404    200    200   | 404    404   404    | in
 year_charts        GET    200     200    200    404    404   404     404    200    200   | 404    404   200    | in
 year_page          GET    200     200    200    404    404   404     404    200    200   | 404    404   200    | in
 year_picture       GET    200     200    200    404    404   404     404    200    200   | 404    404   200    | in
@@ -34,7 +35,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     plan = create_plan(congress=people.town, scheme="town", year=2026, by=people.insider)
     choose_deputies(plan=plan, mandates=[people.deputy_mandate], by=people.insider)
     publish(plan=plan, by=people.insider)
-    names = ("year_of", "year_charts", "remind_people", "export_results")
+    names = ("year_of", "year_outcome", "year_charts", "remind_people", "export_results")
     pictures = {"year_page": {"kind": "svg"}, "year_picture": {"name": "progress"}}
     of_plan = {name: {"code": plan.code, **pictures.get(name, {})} for name in (*names, *pictures)}
     return of_plan | {"hand_over": {"number": people.insider.pk}}

@@ -30,7 +30,6 @@ from evaluation.cycle.plan.selection.matching import Matching, bare_names
 from evaluation.cycle.plan.selection.proposal import heard_on, replacements
 from evaluation.cycle.plan.selection.reviewers import Reviewing
 from evaluation.cycle.plan.states import Participation, PlanState
-from evaluation.cycle.plan.steps import steps_of
 from evaluation.cycle.plan.transitions import (
     CHOOSE_SUBJECTS,
     DEFER,
@@ -59,7 +58,7 @@ FORMS: dict[str, Transition[Assessment]] = {
 
 
 def _assessment(request: MemberRequest, code: str) -> Assessment:
-    people = ("mandate__deputy", "reviewer__user", "replaced_by__mandate__deputy")
+    people = ("mandate__deputy", "reviewer__user", "replaced_by__mandate__deputy", "report", "result")
     return get_object_or_404(
         assessments_opened_by(request.membership).select_related("plan__congress", "group", *people), code=code
     )
@@ -95,9 +94,17 @@ def _facts(request: MemberRequest, about: Assessment, **sent: forms.Form) -> dic
     offered = {name: _form(name, about, reviewing=reviewing) for name, able in FORMS.items() if able in possible}
     for name in offered.keys() & {"reviewer", "delivery"}:
         remember(request, offered[name], name, address=reverse("assessment", args=[about.code]))
-    stages = {step.stage for step in steps_of(about.plan)}
     reviewer = acting_reviewers([about])[0] if about.plan.state == PlanState.RUNNING else about.reviewer
-    return {"assessment": about, "page": page, "stages": stages, "reviewer": reviewer, "forms": {**offered, **sent}}
+    facts = {"assessment": about, "page": page, "reviewer": reviewer, "forms": {**offered, **sent}}
+    return facts | _neighbours(request, about)
+
+
+def _neighbours(request: MemberRequest, about: Assessment) -> dict[str, object]:
+    """Return the codes of the subjects before and after this one, among those whose page the reader may open."""
+    listed = assessments_opened_by(request.membership).filter(plan=about.plan_id).order_by("order", "pk")
+    codes = ["", *listed.values_list("code", flat=True), ""]
+    place = codes.index(about.code)
+    return {"previous": codes[place - 1], "following": codes[place + 1]}
 
 
 @require_safe

@@ -9,7 +9,6 @@ from django import forms
 from django.contrib import messages
 from django.db.models import Count
 from django.template.loader import render_to_string
-from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.translation import gettext
@@ -31,6 +30,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import read_by, wordings_beside
 from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.presenters.subject_column import link_to_subject
 from evaluation.cycle.plan.queries import assessments, due_on, is_unrated, listed_in, rules_of
 from evaluation.cycle.plan.recording import recorder
 from evaluation.cycle.plan.sheets.cells import DayCell, DeadlineCell, SubjectCell, TextCell
@@ -142,8 +142,7 @@ class _Row(SheetRow):
             self.show(reason="", shares_reason="", no_problem="", listed="", lock_version="")
             return
         about, raised = self.item.about, self.item.raised
-        page = reverse("list_of_items", args=[about.code])
-        self.show(about=format_html('<a href="{}">{}</a>', page, about.subject.name))
+        self.show(about=link_to_subject(about))
         self.initial["listed"] = proposed(value=self.item.is_proposed)
         if isinstance(raised, Item):
             self._prepare_item(raised)

@@ -21,6 +21,7 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.table_reader.cells import squeezed
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.presenters.subject_column import link_to_subject
 from evaluation.cycle.plan.recording import recorder
 from evaluation.cycle.plan.relations import of
 from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
@@ -104,7 +105,7 @@ class _Row(SheetRow):
     def prepare(self) -> None:
         item = self.item
         page = format_html('<a href="{}">{}</a>', reverse("item", args=[item.code]), item.problem)
-        self.show(about=item.assessment.subject.name, problem=page)
+        self.show(about=link_to_subject(item.assessment), problem=page)
         is_earlier = item.assessment.plan_id != self.sheet.plan.pk
         self.below = SafeString(self.sheet.details.render({"item": item, "is_earlier": is_earlier}))
         self.shown = repr([item.state, *(step.pk for step in item.reports[:1]), *(each.pk for each in item.answers)])

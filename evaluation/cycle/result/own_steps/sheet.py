@@ -13,6 +13,7 @@ from evaluation.base.core.recording import recording
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.models import Assessment, OwnStep
+from evaluation.cycle.plan.presenters.subject_column import link_to_subject
 from evaluation.cycle.plan.queries import counted_in
 from evaluation.cycle.plan.relations import interested
 from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
@@ -41,7 +42,8 @@ class StepRow(SheetRow):
         record = self.item.record
         files = self.sheet.stored_files.get(record.pk, ()) if record else ()
         state = render_to_string("result/step_state.html", {"part": self.item, "files": files})
-        self.show(about=self.item.name, state=state)
+        about = self.item.about
+        self.show(about=link_to_subject(about) if isinstance(about, Assessment) else self.item.name, state=state)
         if record:
             self.initial.update(day=record.day, outcome=record.outcome, note=record.note)
         if record and "done" in self.fields:

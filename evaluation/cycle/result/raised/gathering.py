@@ -147,6 +147,12 @@ def raised_in(plan: Plan) -> list[Raised]:
     return list(chain.from_iterable(gathered.values()))
 
 
+def passed_on_in(plan: Plan, opinions: Q) -> list[Raised]:
+    """Return what was passed on in a plan. `opinions` leaves the other opinions unread."""
+    gathered = everything_raised(Assessment.objects.filter(plan=plan).order_by(), opinions, nobody_in=[plan.pk])
+    return [raised for raised in chain.from_iterable(gathered.values()) if raised.is_passed_on]
+
+
 def passed_on(assessments: Assessments, opinions: Q | None = None) -> dict[int, list[Raised]]:
     """Return the part of `everything_raised` that a deputy, a paper or rectification learns of.
 

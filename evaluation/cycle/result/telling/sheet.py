@@ -21,6 +21,7 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.queries import read_by
 from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.presenters.subject_column import link_to_subject
 from evaluation.cycle.plan.queries import acting_reviewers, own_part, rules_of, taking_part
 from evaluation.cycle.plan.recognition.dates import FROM_FEEDBACK
 from evaluation.cycle.plan.relations import interested
@@ -127,8 +128,7 @@ class _Row(SheetRow):
 
     def prepare(self) -> None:
         result = self.item.result
-        page = reverse("result", args=[result.assessment.code])
-        self.show(about=format_html('<a href="{}">{}</a>', page, result.assessment.subject.name))
+        self.show(about=link_to_subject(result.assessment))
         self.initial["text"] = result.feedback_text
         if not self.item.is_to_be_given:
             self.show(told="")

@@ -50,7 +50,7 @@ def test_reports_are_read_marked_and_decided_beside_the_sheet(people, desk):
     page, chosen = clerk.page, clerk.page.locator("[data-chosen]")
     page.get_by_role("link", name="正文", exact=True).first.press("Enter")
     expect(chosen).to_contain_text("村口的路")
-    chosen.locator("select").select_option(index=0)
+    chosen.locator("select").select_option(index=1)
     chosen.get_by_role("button", name="标为履职事例").click()
     chosen.get_by_role("button", name="取消标记").wait_for()
     clerk.looks().page.get_by_role("button", name="通过，看下一份").press("Enter")

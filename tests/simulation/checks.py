@@ -42,6 +42,7 @@ def after_a_step(desk, page):
     if is_counted and desk.compared != desk.office.figures:
         desk.compared = desk.office.figures
         _results_in_excel(desk, page)
+        _how_each_fared(desk, page)
         _results_are_private(desk)
         _open_measures(desk)
 
@@ -147,6 +148,25 @@ def _opinions(desk, page):
             said += [remark for about, remark in desk.unread if about is turn]  # those that wait are counted too
             said += [statement for statement in desk.year.statements if turn in statement.about]
             _same("opinions on the year's page", int(words_of(row["意见"]).split()[0]), len(said))
+
+
+def _how_each_fared(desk, page):
+    """Compare the votes in each row of the year's page, and the page of the first deputy who is rated."""
+
+    def votes_in(element):
+        numbers = words_of(element.xpath(".//*[@class='votes']/small")[0])
+        return tuple(int(number) for number in re.findall(r"\d+", numbers))[: len(desk.office.scale)]
+
+    rated = {turn: row for turn, row in _lines_of(desk, page).items() if turn.votes}
+    if desk.story.ballot != "grade" or not rated:
+        return
+    for turn, row in rated.items():
+        _same("votes on the year's page", votes_in(row["测评"]), turn.votes)
+    turn, row = next(iter(rated.items()))
+    own_page = desk.clerk.opens(row["代表"].xpath(".//a/@href")[0])
+    _same("votes on a deputy's page", votes_in(own_page.root.xpath("//li[@id='meeting']")[0]), turn.votes)
+    missing = [remark.text for remark in turn.remarks if not remark.is_own and remark.text not in own_page.words]
+    expect(not missing, "a deputy's page drops what voters said", repr(missing))
 
 
 def _votes_in(desk, row, turn, where):

@@ -16,7 +16,7 @@ class SpeechForm(forms.Form):
     text = LongTextField(
         label=_("Main points"),
         required=False,
-        help_text=_("Printed in the minutes as entered, paragraph by paragraph."),
+        help_text=_("Printed in the minutes in your words. Lines are joined into sentences."),
         widget=forms.Textarea(attrs={"rows": 4}),
     )
 

@@ -113,7 +113,7 @@ def test_a_box_with_too_few_ballots_is_void_and_the_sheet_says_what_to_do(here: 
     assert "只收回1张测评票，无记名投票至少需要5张" in page
     assert "本轮测评无效，现在重新进行测评" in page
     assert press not in page
-    assert "本轮测评作废" in browser.get(address("wall_now", here.meeting), {"version": wall}).content.decode()
+    assert "本轮测评无效" in browser.get(address("wall_now", here.meeting), {"version": wall}).content.decode()
     assert address("call_vote", here.meeting) in page
     assert here.poll.state == State.VOID
     assert not Envelope.objects.exists()

@@ -117,7 +117,8 @@ def counts(clerk):
 def gives_substance(clerk):
     """She marks one example, and types the main opinion and the leader's demands, once for all papers."""
     clerk.presses("本次会议的纪要、信息等文书")
-    clerk.presses("撰写和预览", within=clerk.page.locator("tr", has_text="会议纪要"))
+    clerk.page.locator("summary", has_text="其他文书").click()
+    clerk.presses("会议纪要").presses("撰写和预览")
     clerk.page.locator("summary", has_text=HEARD[0]).click()
     writing = clerk.page.url
     clerk.presses("到报告中标记", within=clerk.page.locator("details", has_text=HEARD[0]))

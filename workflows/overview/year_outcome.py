@@ -16,6 +16,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.plan.queries import own_part
 from evaluation.cycle.plan.relations import interested
+from evaluation.cycle.plan.states import IN_FORCE
 from evaluation.cycle.rectification.matters.queries import PublicMatters, counts_as_public, public_matters
 from evaluation.cycle.rectification.overview import KNOW_OF_REFERRALS, Standing, standings_by
 from evaluation.cycle.rectification.queries import lists_visible_to
@@ -119,11 +120,11 @@ class YearOutcome:
     def _matters_figure(self) -> Figure | None:
         if self.matters is None:
             return None
-        matters, is_office = self.matters.matters, self.reader.role == Role.ORGANISER
+        matters, has_sheet = self.matters.matters, self.reader.role == Role.ORGANISER and self.plan.state in IN_FORCE
         figure: Figure = {
             "label": _("Public matters done"),
             "value": f"{sum(matter.is_done for matter in matters)}/{len(matters) + len(self.matters.loose)}",
-            "url": reverse("matters_sheet", args=[self.plan.code]) if is_office else "",
+            "url": reverse("matters_sheet", args=[self.plan.code]) if has_sheet else "",
         }
         if late := sum(matter.is_late_on(self.year.today) for matter in matters):
             figure["note"] = _("%d overdue") % late

@@ -1,5 +1,7 @@
 """The results of a year that one reader may see, and which of them stay folded while a meeting runs."""
 
+from typing import Any
+
 from django.db.models import Q, QuerySet
 from django.utils.functional import cached_property
 
@@ -10,7 +12,7 @@ from evaluation.cycle.result.queries import left_out_note, noting_own, public_re
 from workflows.overview.year import Year
 
 
-def readable_results(year: Year) -> QuerySet[Result]:
+def readable_results(year: Year) -> QuerySet[Any]:
     """Return the results that the reader may see. Each has `is_folded`: the laptop may be on the projector."""
     is_folded = ~Q(pk__in=Result.objects.filter(public_results(), assessment__in=year.assessments).values("pk"))
     return visible_to(year.reader).annotate(is_folded=is_folded if year.has_running_meeting else Q(pk=0))

@@ -138,7 +138,7 @@ class UpwardEntryForm(UpwardForm):
         if self.sent is None:
             yield from _unlike_the_download(self.plan, self.cleaned_data.get("addressee", ""))
         if (self.sent is None or self.cleaned_data.get("refile")) and HAS_OVERTAKEN_CHOICE.answer(self.plan):
-            yield _("The report names as outstanding a deputy who got a poor result after that choice.")
+            yield _("Somebody whom the report names as outstanding got a poor result after that choice.")
         if self.sent is None and self.plan.is_review:
             waiting = taking_part(self.plan).filter(report__state=ReportState.SUBMITTED)
             if names := join_words(waiting.values_list(subject_name(), flat=True)):

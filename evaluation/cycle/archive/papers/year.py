@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from documents.facts import PresidiumReport, ResultBulletin
@@ -18,8 +18,7 @@ from documents.statements.own_steps import StepAccount, for_outside
 from documents.statements.unnamed import FEWEST_UNNAMED, leaving_out
 from documents.statements.upward import Published
 from documents.vocabulary import word_for
-from evaluation.base.roster.models import Mandate
-from evaluation.base.roster.seats.holding import TERM_ENDED, not_ended
+from evaluation.base.roster.seats.holding import TERM_ENDED
 from evaluation.cycle.archive.hooks import (
     GRADES_LEAVING,
     OUTSTANDING_DEPUTIES,
@@ -34,6 +33,12 @@ from evaluation.cycle.archive.papers.who_reported import all_on_time, who_report
 from evaluation.cycle.archive.papers.who_told import who_told
 from evaluation.cycle.archive.papers.year_poor_results import without_names
 from evaluation.cycle.archive.papers.year_results import grades_in_words, meetings_with, year_results
+from evaluation.cycle.archive.papers.year_second_reports import (
+    reported_again,
+    reporting_again,
+    second_results,
+    told_to_report,
+)
 from evaluation.cycle.archive.queries import without_result
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.meeting.recorded import AS_RECORDED
@@ -45,7 +50,6 @@ from evaluation.cycle.plan.on_paper import stages_on_paper
 from evaluation.cycle.plan.papers.days import day_of
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.papers.scheme import cited_title
-from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.parties import is_within_the_office, upward_parties
 from evaluation.cycle.plan.queries import counting_in, rules_of, taking_part
 from evaluation.cycle.plan.stages import flow_has, known_stages
@@ -129,6 +133,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     sent, results = UpwardReport.objects.filter(plan=plan).first(), Result.objects.filter(assessment__plan=plan)
     bundles = [archived.bundles.first() for archived in (plan, *joined_plans(plan))]
     parties = upward_parties(plan, sent.addressee if sent else addressee_of(plan))
+    seconds = second_results(plan, sent.reported_on if sent else None)
     questions = Remark.objects.filter(
         agenda_item__assessment__plan=plan, agenda_item__meeting__practice_of=None, kind=RemarkKind.QUESTION
     )
@@ -170,9 +175,11 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         on_paper=on_paper,
         own_steps=step_accounts(plan, sent.at if sent else None),
         stated=STATED_YEAR.answer(plan),
-        rated_again=_rated_again(plan, _further_results(plan)) if flow_has(plan, Stage.RATING_AGAIN) else "",
+        rated_again=_rated_again(plan, _further_results(plan))
+        if flow_has(plan, Stage.RATING_AGAIN)
+        else reported_again(seconds, with_private=is_within_the_office(parties.addressee, plan.congress)),
         joined=joined_meetings(plan),
-        next_steps=_reporting_again(plan, results, sent.reported_on if sent else None),
+        next_steps=reporting_again(plan, results, sent.reported_on if sent else None, seconds),
         archived=all(sealed and not (sent and _was_sent_before(sent, sealed)) for sealed in bundles),
     )
     report = replace(report, **hearing_facts(report, plan, meetings_with(results)))
@@ -262,7 +269,9 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
         objections=tuple(
             row if row.name in published else replace(row, name="", answer="") for row in report.objections
         ),
-        next_steps=(_told_to_report("有关", rules_of(plan)),) if report.next_steps and not is_too_few else (),
+        next_steps=(told_to_report("有关", rules_of(plan), rules_of(plan).after_poor),)
+        if report.next_steps and not is_too_few
+        else (),
         rated_again="",
         table_note="",
     )
@@ -296,30 +305,6 @@ def _rated_again(plan: Plan, further: QuerySet[Result]) -> str:
         standing = "未通过" if is_poor_result(result, rules_of(result.assessment.plan)) else "已通过"
         sentences.append(f"{day}对{name}再次进行{vote}，{grade}{standing}。")
     return "".join(sentences)
-
-
-def _reporting_again(plan: Plan, results: QuerySet[Result], day: date | None) -> tuple[str, ...]:
-    """Return the sentence that names the deputies who must report again after a poor result, if there are any.
-
-    It leaves out those who had left by the report's day, or who are not on the new term's roster.
-    """
-    rules = rules_of(plan)
-    if not ({"second_report", "report_again"}.intersection(rules.after_poor) and plan.is_about_deputies):
-        return ()
-    roster = Mandate.objects.filter(
-        not_ended(day), term__congress=plan.congress_id, level=OuterRef("assessment__mandate__level")
-    )
-    may_stay = Exists(roster.filter(deputy=OuterRef("assessment__mandate__deputy"))) | ~Exists(roster)
-    stayed = not_ended(day, "assessment__mandate") | Q(may_stay, assessment__mandate__end_reason__in=TERM_ENDED)
-    seated = results.filter(stayed).order_by("assessment__order", "pk")
-    rated = seated.select_related("assessment__mandate__deputy").prefetch_related("grades")
-    names = "、".join(result.assessment.subject.name for result in rated if is_poor_result(result, rules))
-    return (_told_to_report(names, rules),) if names else ()
-
-
-def _told_to_report(who: str, rules: Rules) -> str:
-    times = {"second_report": f"于会后{rules.second_report_months}个月内重新述职", "report_again": "于次年再次述职"}
-    return f"按照实施方案，安排{who}代表{'，并'.join(when for key, when in times.items() if key in rules.after_poor)}"
 
 
 def _was_sent_before(sent: UpwardReport, sealed: Bundle) -> bool:

@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.statements.count import day_words
 from evaluation.base.cases.deadlines import months_after
 from evaluation.base.core.errors import Refusal
 from evaluation.base.core.models import Job, Todo
@@ -123,6 +124,22 @@ def test_the_report_upward_names_who_reports_again_only_if_it_names_the_result(p
     first = first_result(people, announce=announce, report_to="higher")
     named = f"按照实施方案，安排{first.assessment.subject.name}代表于会后6个月内重新述职"
     assert presidium_report(first.assessment.plan).next_steps == (named,) * is_named
+
+
+@pytest.mark.parametrize(("announce", "is_named"), [("on_the_spot", True), ("private", False)])
+def test_the_report_upward_tells_of_a_second_report_that_was_given_and_asks_for_it_no_more(people, announce, is_named):
+    first = first_result(people, announce=announce, report_to="higher")
+    second = count(set_up(first, people), GOOD, people)
+    report = presidium_report(first.assessment.plan)
+    told = f"{first.assessment.subject.name}代表已于{day_words(days_ago(2))}重新述职，测评结果为“{second.grade}”。"
+    assert (report.next_steps, report.rated_again) == ((), told * is_named)
+
+
+def test_the_year_and_the_deputy_show_the_second_result(people, signed_in):
+    first, clerk = first_result(people), signed_in(people.insider)
+    second = count(set_up(first, people), GOOD, people)
+    assert f"重新述职 {second.grade}" in clerk.get(reverse("year_of", args=[first.assessment.plan.code])).text
+    assert f"</span>{GOOD} · " in clerk.get(reverse("assessment", args=[first.assessment.code])).text
 
 
 @pytest.mark.parametrize("case", [{"best": GOOD}, {"tell": False}, {"follows": ["report_again"]}], ids=str)

@@ -59,6 +59,13 @@ def test_reports_are_read_marked_and_decided_beside_the_sheet(people, desk):
     page.keyboard.type("请写履职情况")
     page.get_by_role("button", name="退回").press("Enter")
     expect(chosen).to_contain_text("走访了选民")
+    comment = chosen.locator("textarea")
+    comment.fill("请核实户数")
+    page.get_by_role("link", name="正文", exact=True).first.click()
+    page.get_by_role("button", name="保存", exact=True).click()
+    expect(comment).to_be_focused()
+    expect(comment).to_have_value("请核实户数")
+    comment.fill("")
     clerk.looks().presses("保存")
     states = DutyReport.objects.order_by("assessment__order").values_list("state", flat=True)
     assert list(states) == ["accepted", "returned", "submitted"]

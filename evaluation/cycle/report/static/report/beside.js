@@ -8,6 +8,7 @@
   const slot = pane.querySelector("[data-chosen]");
   const bar = pane.querySelector("[data-review]");
   const remarks = bar.querySelector("input");
+  const save = form.querySelector(".save-bar .primary");
   const linkOf = (row) => row.querySelector("[data-reads]");
   const cellOf = (row, name) => controlOf(row, headings.findIndex((heading) => heading.dataset.name === name));
   const textOf = (row) => (linkOf(row).hash ? document.getElementById(linkOf(row).hash.slice(1)).parentElement : null);
@@ -56,13 +57,25 @@
     window.undoable(table, (set) => set(cellOf(chosen, name), value));
   }
 
+  // A comment that was typed and not added would be lost by deciding or saving, so both lead back to it.
+  function showsUnaddedComment(among) {
+    const commentOf = (row) => loaded.has(row) && loaded.get(row).querySelector("textarea");
+    const row = among.find((other) => commentOf(other) && commentOf(other).value.trim());
+    if (!row) return false;
+    choose(row);
+    const comment = commentOf(row);
+    comment.setCustomValidity(slot.dataset.notAdded);
+    comment.reportValidity();
+    for (const name of ["input", "blur"]) comment.addEventListener(name, () => comment.setCustomValidity(""), { once: true });
+    return true;
+  }
+
   function goOn() {
     const next = rows[rows.indexOf(chosen) + 1];
     if (next) {
       choose(next);
       next.scrollIntoView({ block: "nearest" });
     }
-    const save = form.querySelector(".save-bar .primary");
     const onward = bar.querySelector(cellOf(chosen, "decision") ? "[data-accepts]" : "[data-next]");
     (next ? onward : save || onward).focus();
   }
@@ -79,6 +92,7 @@
   });
   remarks.addEventListener("input", () => type("remarks", remarks.value));
   bar.addEventListener("click", ({ target }) => {
+    if (target.matches("button") && showsUnaddedComment([chosen])) return;
     if (target.dataset.decision) {
       // Whoever decides one by one has not decided on the others.
       const forAll = form.querySelector("select[name=decision]");
@@ -89,5 +103,13 @@
       else goOn();
     } else if ("next" in target.dataset) goOn();
   });
+  if (save) {
+    save.addEventListener("click", (event) => { if (showsUnaddedComment(rows)) event.preventDefault(); });
+    pane.addEventListener("keydown", (event) => {
+      if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+      event.preventDefault();
+      save.click();
+    });
+  }
   if (rows.length && !rows.some(textOf)) choose(rows[0]);
 })();

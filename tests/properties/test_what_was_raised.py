@@ -171,7 +171,7 @@ def check_states_and_letters(town, things):
         letters = "".join(town.letter(about, number) for number in numbers)
         told = [thing.as_handed_over for thing in things if thing.handed_to == about]
         told += [thing.wording for thing in own if thing.state == RaisedState.PASSED_ON and thing.handed_to != about]
-        assert sorted(re.findall(r"(?:原话|转述|问题)\d+号", letters)) == sorted(told)
+        assert sorted(re.findall(r"(?:原话|转述|履职问题)\d+号", letters)) == sorted(told)
 
 
 def check_what_is_open(clerk, by, problems):
@@ -222,21 +222,22 @@ def test_each_thing_is_in_one_state_and_everything_agrees_on_what_is_open(people
     problems = [thing for thing in things if thing.is_problem]
     for thing in problems:
         is_followed(thing, chance, by)
-        summed = sums_by(plan.assessments.all(), "pk")
+        summed = sums_by(plan.assessments.all(), "pk", with_referred=False)
         assert [summed[about.pk].counts for about in deputies] == [account_of(about).counts for about in deputies]
 
     check_states_and_letters(town, things)
     check_what_is_open(signed_in(by), by, problems)
     ends, report = Counter(thing.end for thing in problems), presidium_report(plan)
     still_open = sum(ends[end] for end in STILL_OPEN)
-    assert (report.problems, report.closed, report.in_hand) == (len(problems), ends["done"], still_open)
+    raised = len(problems) + sum(thing.state == RaisedState.REFERRED and thing.nature == "problem" for thing in things)
+    assert (report.problems, report.closed, report.in_hand) == (raised, ends["done"], still_open)
     assert (report.ended, report.not_taken_up, report.undecided) == (
         ends["dropped"],
         ends["declined"],
         ends["undecided"],
     )
     returned = year_of_office(people.town, plan.year).leaving().contents
-    assert (returned.problems_raised, returned.problems_solved) == (len(problems), ends["done"])
+    assert (returned.problems_raised, returned.problems_solved) == (raised, ends["done"])
 
     # next year one of the two reports again
     following = make_assessment(make_plan(people.town, year=plan.year + 1, sign_off=sign_off), people.deputy_mandate)

@@ -11,6 +11,7 @@ from django.utils.functional import cached_property
 from django.utils.safestring import SafeString
 
 from documents.statements.substance import DutyTotals
+from evaluation.base.core.models import Todo
 from evaluation.base.roster.accounts.audiences import MAKE_PAPERS
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.queries.visible import mandates_visible_to
@@ -33,7 +34,8 @@ from evaluation.cycle.report import queries as reports
 from evaluation.cycle.report.duty_totals import duty_totals
 from evaluation.cycle.report.presenters.report import ReportPage
 from evaluation.cycle.result import queries as results
-from evaluation.cycle.result.follow_up.queries import talks_visible_to
+from evaluation.cycle.result.follow_up.queries import talk_reader, talks_visible_to
+from evaluation.cycle.result.follow_up.todos import TALK
 from evaluation.cycle.result.grading.poor_results import is_poor_result
 from evaluation.cycle.result.models import Objection, Result, StepRecord, Talk
 from evaluation.cycle.result.own_steps.queries import records_visible_to
@@ -81,7 +83,7 @@ class DeputyYear:
             Stage.DRAFTING: ("report", False),
             Stage.OPINIONS: ("opinions", self.said),
             Stage.MEETING: ("meeting", True),
-            Stage.FEEDBACK: ("feedback", self.objections or self.talks),
+            Stage.FEEDBACK: ("feedback", self.objections or self.talks or self.owes_talk),
             Stage.RECTIFICATION: ("measures", self.items),
         }
         for key in dict.fromkeys([*order_of(self.plan, list(own_steps.values())), *chapters]):
@@ -94,9 +96,10 @@ class DeputyYear:
             yield Chapter("matters")
 
     def _of_own_step(self, step: OwnStep) -> Iterator[Chapter]:
-        """Yield the step if it concerns this deputy. One for poor results is only for readers of the result."""
+        """Yield the step if it concerns this deputy. Whoever may not read the result cannot read its record."""
         record = self._records.get(step.pk)
-        if record or step.concerns != Concerns.POOR or (self.is_poor and self.told_on):
+        is_withheld = step.is_per_deputy and hasattr(self.about, "result") and self.result is None
+        if record or not (is_withheld or step.concerns == Concerns.POOR) or (self.is_poor and self.told_on):
             yield Chapter("own_step", step, record)
 
     @cached_property
@@ -129,9 +132,15 @@ class DeputyYear:
     def votes(self) -> SafeString | None:
         return vote_bar(self.result, ()) if self.result else None
 
-    @property
+    @cached_property
     def second_report(self) -> SecondReport | None:
         return second_report_after(self.result, self.reader) if self.result and self.is_poor else None
+
+    @property
+    def second_year(self) -> DeputyYear | None:
+        """Return the second report as a year of its own, once it has a result that the reader may see."""
+        second = self.second_report and self.second_report.result
+        return DeputyYear(second.assessment, self.reader) if second else None
 
     @cached_property
     def told_on(self) -> date | None:
@@ -153,6 +162,14 @@ class DeputyYear:
     @cached_property
     def talks(self) -> list[Talk]:
         return list(talks_visible_to(self.reader).filter(result=self.result)) if self.told_on else []
+
+    @cached_property
+    def owes_talk(self) -> bool:
+        """Return whether the office is asked to talk with the deputy, for whoever would read of that talk."""
+        if not self.is_poor:
+            return False
+        readable = Result.objects.filter(talk_reader(self.reader), assessment=self.about).values("assessment")
+        return Todo.objects.filter(kind=TALK.name, subject_type="plan.assessment", subject_id__in=readable).exists()
 
     @property
     def own_letters(self) -> range:

@@ -134,6 +134,10 @@ class HomePage:
         shown = lines(todos, self.today, deputies_only=deputies_only)
         return [(row.asked, line) for row, line in zip(rows, shown, strict=True)]
 
+    def single_todos_of(self, plan: Plan) -> list[TodoRow]:
+        """Return the user's to-dos in this plan that no task of its desk covers, such as own steps and talks."""
+        return [line for _asked, line in self._listed if line.todo.period == period_of(plan)]
+
     @cached_property
     def unlisted(self) -> set[Any]:
         """Return the to-dos that are counted but not listed: all after the first `LISTED_PER_KIND` of each kind."""

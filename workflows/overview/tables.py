@@ -25,12 +25,13 @@ from evaluation.cycle.result.grading.poor_results import is_poor_result
 from evaluation.cycle.result.queries import fed_back_on, letter_follows
 from evaluation.cycle.result.states import ResultState
 from workflows.overview.vote_bars import keys_of, vote_bar
-from workflows.overview.year_results import YearResults, readable_results
+from workflows.overview.year_results import YearResults, readable_results, second_results_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
     from evaluation.cycle.plan.models import Assessment
+    from evaluation.cycle.result.models import Result
     from workflows.overview.subordinates import Subordinate
     from workflows.overview.year import Year
 
@@ -119,6 +120,15 @@ class StageColumn(Column):
         return self.stage(record, table.year) if record.participation == Participation.ACTIVE else (None, "")
 
 
+def _second_report(first: Assessment, second: Result) -> SafeString:
+    """Return a link that says how a second report ended: its grade, or else whether it is still poor."""
+    is_poor = is_poor_result(second, rules_of(second.assessment.plan))
+    ending = second.summary or (gettext("Poor result") if is_poor else gettext("No longer poor"))
+    address = reverse("assessment", args=[first.code])
+    mark, title = "late" if is_poor else "done", gettext("Second report")
+    return format_html('<a class="state {}" href="{}#meeting">{} {}</a>', mark, address, title, ending)
+
+
 def _rows_behind(year: Year, figure: str) -> Q:
     if figure == "poor":
         return Q(pk__in=[result.assessment_id for result in YearResults(year).poor])
@@ -181,6 +191,7 @@ class YearTable(Table):
         super().__init__(year.lines.filter(behind_figure), exclude=year.stages_left_out)
         self.year, self.title, self.is_filtered = year, year.plan.title, bool(behind_figure)
         self.keys: list[tuple[str, str]] = []  # the key to the bars, once a row has one
+        self._seconds: dict[int, Result] = {}
 
     def complete(self, rows: Sequence[Any]) -> None:
         """Add to each row whether the user may read its result, and its counts of problems.
@@ -209,6 +220,7 @@ class YearTable(Table):
             results = [row.result for row in rows if row.reads_result]
             has_letters = any(map(letter_follows, self.year.plans.values()))
             prefetch_related_objects(results, "grades", *["handovers"] * has_letters)
+            self._seconds = second_results_of(self.year, results)
             self.keys = keys_of(self.year.rules.scale) if any(result.grades.all() for result in results) else []
 
     def render_report(self, record: Any, column: StageColumn) -> object:
@@ -230,6 +242,8 @@ class YearTable(Table):
         grade = record.result.summary or (gettext("Poor result") if is_poor else "")
         badge = format_html('<b class="state late">{}</b>', grade) if is_poor else grade
         shown = format_html("{} {}", vote_bar(record.result, self.year.rules.scale), badge)
+        if second := self._seconds.get(record.pk):
+            shown = format_html("{} {}", shown, _second_report(record, second))
         if record.is_folded:
             return format_html("<details><summary>{}</summary>{}</details>", gettext("counted"), shown)
         return shown

@@ -210,9 +210,15 @@ def year_outcome(request: MemberRequest, code: str) -> HttpResponse:
         raise Http404
     prefetch_related_objects([plan], steps_with_days())
     outcome = YearOutcome(Year(plan, who))
-    awaited_here = [sort for sort in HomePage(who, (), outcome.year.today).waiting if sort.plan == plan]
+    home = HomePage(who, (), outcome.year.today)
     has_brief = outcome.sees_whole and plan.state in IN_FORCE
-    facts = {"plan": plan, "outcome": outcome, "waiting": awaited_here, "brief": brief_of(outcome) if has_brief else ""}
+    facts = {
+        "plan": plan,
+        "outcome": outcome,
+        "todos": [] if outcome.year.has_running_meeting else home.single_todos_of(plan),  # a talk tells of a result
+        "waiting": [sort for sort in home.waiting if sort.plan == plan],
+        "brief": brief_of(outcome) if has_brief else "",
+    }
     return render(request, "workflows/year_outcome.html", facts)
 
 

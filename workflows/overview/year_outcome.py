@@ -123,9 +123,11 @@ class YearOutcome:
         matters, has_sheet = self.matters.matters, self.reader.role == Role.ORGANISER and self.plan.state in IN_FORCE
         figure: Figure = {
             "label": _("Public matters done"),
-            "value": f"{sum(matter.is_done for matter in matters)}/{len(matters) + len(self.matters.loose)}",
+            "value": f"{sum(matter.is_done for matter in matters)}/{len(matters)}" if matters else "—",
             "url": reverse("matters_sheet", args=[self.plan.code]) if has_sheet else "",
         }
+        if loose := len(self.matters.loose):
+            figure["aside"] = _("opinions still to assign: %d") % loose
         if late := sum(matter.is_late_on(self.year.today) for matter in matters):
             figure["note"] = _("%d overdue") % late
         return figure

@@ -1,5 +1,6 @@
 """The results of a year that one reader may see, and which of them stay folded while a meeting runs."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -9,6 +10,7 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.result.grading.poor_results import is_poor_result
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import left_out_note, noting_own, public_results, visible_to
+from evaluation.cycle.result.second_report.queries import has_second_reports, second_reports
 from workflows.overview.year import Year
 
 
@@ -16,6 +18,15 @@ def readable_results(year: Year) -> QuerySet[Any]:
     """Return the results that the reader may see. Each has `is_folded`: the laptop may be on the projector."""
     is_folded = ~Q(pk__in=Result.objects.filter(public_results(), assessment__in=year.assessments).values("pk"))
     return visible_to(year.reader).annotate(is_folded=is_folded if year.has_running_meeting else Q(pk=0))
+
+
+def second_results_of(year: Year, firsts: Sequence[Result]) -> dict[int, Result]:
+    """Return, by the first assessment, the second results that the reader may see. None shows during a meeting."""
+    if year.has_running_meeting or not has_second_reports(year.plan):
+        return {}
+    repeating = second_reports().filter(repeats__in=[first.assessment_id for first in firsts])
+    seen = visible_to(year.reader).filter(assessment__in=repeating).prefetch_related("grades")
+    return {second.assessment.repeats_id or 0: second for second in seen}
 
 
 class YearResults:

@@ -75,6 +75,15 @@ def test_the_year_tells_how_each_fared_what_was_raised_and_what_became_of_it(peo
     assert ("已约谈" in chapters["feedback"], chapters["measures"].count("每月走访")) == (True, 2)
 
 
+def test_opinions_that_are_in_no_matter_yet_are_not_counted_as_matters(people):
+    halls = ThreeHalls(people)
+    halls.hands_over_matters()
+    for _again in range(2):
+        halls.says("桥栏松了", "public", "桥梁")
+    outcome = root_of(sign_in(people.insider), "year_outcome", halls.plan.code)
+    assert words(outcome.xpath("//dt[.='公共事项办结']/following::dd")[0]) == "0/5 另有2条待交办"
+
+
 @pytest.mark.parametrize(("announce", "is_folded"), [("private", True), ("on_the_spot", False)])
 def test_private_results_are_folded_while_a_meeting_runs(people, announce, is_folded):
     halls = ThreeHalls(people, announce=announce)

@@ -80,7 +80,7 @@ def test_forty_opinions_are_ticked_one_by_one_with_the_keyboard(deputies, people
     clerk.presses("保存并通过").sees("39条已审核通过")
 
     assert (released().count(), waiting().count()) == (39, 1)
-    assert released().exclude(topic=None).exists()
+    assert released().exclude(label="").exists()
     assert "王桂兰" not in "".join(released().values_list("text", flat=True))
 
 

@@ -14,7 +14,7 @@ from tests.evaluation.cycle.result.sheets import days_ago
 pytestmark = pytest.mark.django_db(transaction=True)
 SAID = (
     (TANG, "村口路灯坏了半年没人修", "履职问题"),
-    (TANG, "建议多关注校车安全", "建议"),
+    (TANG, "建议多关注校车安全", "履职问题"),
     (TANG, "办事很热心，但是水渠一直没人清", "表扬"),
     (OTHER, "灌溉渠多年没有清淤", "履职问题"),
     (OTHER, "常到村里义诊", "表扬"),

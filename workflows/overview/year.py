@@ -336,7 +336,12 @@ class Year:
                 "value": f"{counts['graded']}/{counts['rated']}",
                 "url": self.address_of("counted"),
             },
-            {"label": _("Late"), "value": counts["late"], "late": bool(counts["late"]), "url": self.address_of("late")},
+            {
+                "label": _("Late"),
+                "value": counts["late"],
+                "late": bool(counts["late"]),
+                "url": self.address_of("late") if counts["late"] else "",
+            },
         ]
         if counts["escalated"]:
             shown.append(

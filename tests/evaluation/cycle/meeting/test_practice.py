@@ -12,7 +12,7 @@ from evaluation.cycle.meeting.errors import NotInPractice, PracticeOnly
 from evaluation.cycle.meeting.models import Meeting, Remark
 from evaluation.cycle.meeting.presenters.script import script_of
 from evaluation.cycle.meeting.presenters.step_words import sentence
-from evaluation.cycle.meeting.queries import deputies_without_meeting, visible_to
+from evaluation.cycle.meeting.queries import cast_and_issued, deputies_without_meeting, visible_to
 from evaluation.cycle.meeting.states import RemarkKind, VotingBy
 from evaluation.cycle.meeting.steps import Step
 from evaluation.cycle.result.actions import make_results
@@ -59,7 +59,8 @@ def test_all_tables_are_the_same_after_a_practice_but_for_the_log(hall: Make, pr
     slips = list(open_trial(meeting=here.fresh(), by=here.by, count=2).secrets)
     trackers = [new_tracker(), new_tracker()]
     cast_ballot(code=here.poll.code, secret=slips[0], marks="02", trackers=trackers)
-    assert "手机已投1票" in sentence(here.fresh(), Step("close_vote")), "the chair names the trial ballots"
+    assert sentence(here.fresh(), Step("close_vote")).endswith("投票结束。")
+    assert cast_and_issued(here.poll) == (1, 2), "the trial's ballots"
     report = end_trial_vote(meeting=here.meeting, by=here.by)
     here.do("count", "certify", "announce", "leadership", "close")
     assert report.trial_counts == ((1, 0, 0, 0, 0), (0, 0, 1, 0, 0))

@@ -55,7 +55,7 @@ def read(response):
     body = b"".join(response.streaming_content) if response.streaming else response.content
     # the size of a page may happen to be one of the planted figures
     headers = {name: value for name, value in response.headers.items() if name != "Content-Length"}
-    is_list_of_papers = response.status_code == 200 and response.request["PATH_INFO"].endswith("/papers.xlsx")
+    is_list_of_papers = body[:2] == b"PK" and response.request["PATH_INFO"].endswith("/papers.xlsx")
     return body, facts_in(_without_sizes(body) if is_list_of_papers else body) | facts_in(
         unquote(str(headers)).encode()
     )

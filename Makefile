@@ -3,8 +3,9 @@
 #   make test                                                style, types, contracts and the quick tests, in minutes
 #   make test ALL=yes [INSTALL=no]                           everything, before a release; installs programs where it may
 #   make quick PART=evaluation/cycle/report                        style, types and the quick tests of one part
-#   make part PART=evaluation/cycle/report                         all tests of one part, on both databases
-#   make gate, make slice SLICE=3                            what .ci/run adds to make test
+#   make part PART=evaluation/cycle/report                         all tests of one part
+#   make chosen                                              what .ci/run adds: the gate, a slice, and what was changed last
+#   make gate, make slice SLICE=3                            the first two by themselves
 #   make simulate OFFICES=200 [SHRINK=120]                   drawn offices live through two years; STORY=… repeats one
 #   make setup [WHEELS=folder]                               environment and assets only (offline: from wheels)
 #   make python INTO=folder                                  fetches the pinned Python; setup does so where it is missing
@@ -28,7 +29,7 @@ PIP_EXACTLY := --disable-pip-version-check --require-hashes --no-deps
 PARTS ?= runtime servers develop
 REQUIREMENTS := $(PARTS:%=requirements/%.txt)
 
-.PHONY: webkit python setup assets run wheelhouse packages try-packages folder windows test tools lint types contracts migrations test-quick gate slice part test-sqlite test-sweeps test-covered test-services e2e quick simulate faults server bench screenshots
+.PHONY: webkit python setup assets run wheelhouse packages try-packages folder windows test tools lint types contracts migrations test-quick on-sqlite in-browser on-postgresql gate slice part chosen test-sqlite test-sweeps test-covered test-services e2e quick simulate faults server bench screenshots
 
 setup: .venv/.ready assets
 # 3.14 as long as slipcover has no build for 3.15. An environment of another version is made anew.
@@ -117,23 +118,38 @@ quick: setup
 	$(PYTEST) -q -x -m quick tests/$(PART) $(OR_NONE)
 	@echo "make quick: ended well. Left out: all other parts, and the slow tests of this one, which 'make part' runs."
 
-# $(call EVERYWHERE,markers,markers without servers,arguments): on SQLite, in the browser, and on PostgreSQL with Redis
-define EVERYWHERE
-$(PYTEST) -q -m "$(1) and $(2) and $(ON_SQLITE)" $(3)
-$(PYTEST) -q -m "$(1) and e2e" $(3)
-$(PY) -m tests.with_services $(PYTEST) -q -m "$(1) and not e2e and not once" $(3)
-endef
+# On SQLite, in the browser, and on PostgreSQL with Redis: the tests with these MARKERS, of those that ARGUMENTS name.
+# `make test` has run the quick ones on SQLite.
+AFTER_TEST ?= and not quick
+on-sqlite:
+	$(PYTEST) -q -m "$(MARKERS) $(AFTER_TEST) and $(ON_SQLITE)" $(ARGUMENTS) $(OR_NONE)
+in-browser:
+	$(PYTEST) -q -m "$(MARKERS) and e2e" $(ARGUMENTS) $(OR_NONE)
+on-postgresql:
+	$(PY) -m tests.with_services $(PYTEST) -q -m "$(MARKERS) and not e2e and not once" $(ARGUMENTS) $(OR_NONE)
+EVERYWHERE = $(MAKE) --no-print-directory -o setup on-sqlite in-browser on-postgresql
+
 gate: migrations
-	$(call EVERYWHERE,gate,not quick)
+	@$(EVERYWHERE) MARKERS=gate
 	@$(PY) -m tests.tools report "make gate" "Left out: 'make test' and the slices."
-slice: SLICE ?= $$($(PY) -m tests.sizes "$$TEST_SEED")
 slice: setup
-	$(call EVERYWHERE,not gate and not faults,not quick,--slice $(SLICE))
+	@$(EVERYWHERE) MARKERS="not gate and not faults" ARGUMENTS="--slice $(or $(SLICE),$(error Name one: make slice SLICE=3))"
 	@$(PY) -m tests.tools report "make slice SLICE=$(SLICE)" \
 	  "Left out: the other slices, coverage and 'make faults'. 'make test ALL=yes' runs all slices and coverage."
 part: setup
-	$(call EVERYWHERE,not faults,not faults,tests/$(PART) $(OR_NONE))
+	@$(EVERYWHERE) MARKERS="not faults" AFTER_TEST= ARGUMENTS=tests/$(PART)
 	@$(PY) -m tests.tools report "make part" "Left out: all other parts, and the sweeps in tests/architecture."
+# Two parts run at a time, as in `make test ALL=yes`.
+chosen: setup
+	@mkdir -p build
+	@$(PY) -m pytest --collect-only -qqq --choose-into build/chosen.txt | tee build/chosen-said.txt; exit $${PIPESTATUS[0]}
+	@$(EVERYWHERE) migrations -j2 --output-sync BESIDE=yes MARKERS="not faults" ARGUMENTS=@build/chosen.txt
+	@cat build/chosen-said.txt
+	@$(PY) -m tests.tools report "make chosen" "Left out too: the other slices, coverage and 'make faults'."
+ifdef BESIDE
+in-browser on-postgresql: override JOBS := $(shell echo $$((($(JOBS) + 1) / 2)))
+on-sqlite: NICE := nice -n 3
+endif
 
 lint: setup
 	.venv/bin/ruff check .

@@ -24,6 +24,9 @@ pytest_plugins = [
     "tests.repeating",
     "tests.clock.plugin",
     "tests.sizes",
+    "tests.databases",
+    "tests.durations",
+    "tests.choosing",
     "tests.skipping",
     "tests.people",
     "tests.year",
@@ -33,20 +36,6 @@ pytest_plugins = [
 # TEST_SEED decides the examples, in CI too
 hypothesis.settings.register_profile("house", deadline=None, print_blob=True, derandomize=False)
 hypothesis.settings.load_profile("house")
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """A test that says the same on every database runs once.
-
-    That is one that asks for none and starts no server, and one marked `pages`: `test_every_page.py` opens all of them
-    on both databases.
-    """
-    for item in items:
-        asks = {"db", "transactional_db"} & set(getattr(item, "fixturenames", ()))
-        marks = {marker.name for marker in item.iter_markers()}
-        if "pages" in marks or not (asks or marks & {"django_db", "services"}):
-            item.add_marker(pytest.mark.once)
 
 
 @pytest.hookimpl(trylast=True, specname="pytest_collection_modifyitems")

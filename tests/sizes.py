@@ -1,14 +1,8 @@
-"""Which tests are quick, and in which slice each lies. docs/develop/run-the-tests.md says which command runs what.
+"""Which tests are quick, and in which slice each lies. docs/develop/run-the-tests.md says which command runs what."""
 
-python -m tests.sizes SEED     prints the number of the slice that this seed draws
-"""
-
-import sys
 from zlib import crc32
 
-import pytest
-
-SLICES = 12
+SLICES = 36
 NOT_QUICK = {"slow", "sweep", "needs", "e2e", "services", "faults"}
 SPREAD = {"sweep", "e2e"}  # a file of these can take many minutes; other files share fixtures, and stay together
 
@@ -38,13 +32,14 @@ def pytest_collection_modifyitems(config, items):
         items[:] = [item for item in items if _slice_number(item) == wanted]
 
 
-def _slice_number(item: pytest.Item):
-    return slice_of(item.nodeid if _markers(item) & SPREAD else item.nodeid.partition("::")[0])
+def together_with(item):
+    """Return the name of the tests that are chosen or left out as one."""
+    return item.nodeid if _markers(item) & SPREAD else item.nodeid.partition("::")[0]
+
+
+def _slice_number(item):
+    return slice_of(together_with(item))
 
 
 def _markers(item):
     return {marker.name for marker in item.iter_markers()}
-
-
-if __name__ == "__main__":
-    print(slice_of(sys.argv[1]))  # noqa: T201 - the program's answer

@@ -41,6 +41,7 @@ PACKAGES = {
     "nginx-light": lambda: shutil.which(NGINX),
     "systemd": lambda: shutil.which("systemd-analyze"),
     "openssl": lambda: shutil.which("openssl"),
+    "git": lambda: shutil.which("git"),
     STORAGE: weed,
 }
 
@@ -58,6 +59,7 @@ TOOLS = {
     "nginx": Tool("nginx tests", ("nginx-light",)),
     "systemd": Tool("the check of systemd units", ("systemd",)),
     "openssl": Tool("key holder tests", ("openssl",)),
+    "git": Tool("the choice of tests for a commit", ("git",)),
     "storage": Tool("S3 storage tests", (STORAGE,)),
 }
 

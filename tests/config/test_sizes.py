@@ -32,7 +32,7 @@ def collected(folder, arguments):
 
 
 def test_every_test_lies_in_exactly_one_slice(tmp_path):
-    for number in range(30):
+    for number in range(90):
         (tmp_path / f"test_{number}.py").write_text(
             "import pytest\n"
             "def test_plain(): pass\n"
@@ -42,7 +42,7 @@ def test_every_test_lies_in_exactly_one_slice(tmp_path):
         )
     slices = [collected(tmp_path, f"--slice {number}") for number in range(1, sizes.SLICES + 1)]
     everything = collected(tmp_path, "")
-    assert len(everything) == 120
+    assert len(everything) == 360
     assert all(slices)
     assert sorted(test for tests in slices for test in tests) == sorted(everything)
 

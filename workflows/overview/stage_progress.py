@@ -6,6 +6,7 @@ Another reads the office's own steps, if the plan has any.
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import cache
 from typing import Any
 
 from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet, Subquery, prefetch_related_objects
@@ -64,7 +65,7 @@ def progress_of(plan: Plan, reader: Membership) -> dict[str, StageProgress]:
 
     Whoever oversees the plan sees everybody's counts and delays. A deputy or a group leader sees only their own.
     """
-    steps = dated_steps()
+    steps = dated_steps(plan.process)
     if reader.role not in OVERSEEING:
         own = of_the_stage(owed().filter(asked_for(reader)))
         steps = steps.annotate(own_due=Subquery(own.order_by("due_on").values("due_on")[:1]))
@@ -83,7 +84,7 @@ def _of_own_steps(year: Year, shipped: Mapping[str, StageProgress]) -> dict[str,
     plan, reader = year.plan, year.reader
     if not getattr(plan, "has_own_steps", True):
         return {}
-    prefetch_related_objects([plan], Prefetch("own_steps", _own_steps_with_days()))
+    prefetch_related_objects([plan], Prefetch("own_steps", _own_steps_with_days().all()))
     steps: dict[str, Any] = {step.key: step for step in plan.own_steps.all()}
     reads_results = year.inside and reader.role in RECEIVING
     progress, earlier = {}, "done"
@@ -96,6 +97,7 @@ def _of_own_steps(year: Year, shipped: Mapping[str, StageProgress]) -> dict[str,
     return progress
 
 
+@cache  # the query, never its answer: it is slow to build
 def _own_steps_with_days() -> QuerySet[OwnStep]:
     asked = Todo.objects.filter(kind=RECORD.name, subject_type="plan.ownstep", subject_id=OuterRef("pk"))
     unheard = without_result().filter(plan=OuterRef("plan"))

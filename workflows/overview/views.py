@@ -187,7 +187,7 @@ def year_of(request: MemberRequest, code: str) -> HttpResponse:
             return HttpResponse(headers={"HX-Refresh": "true"})
         return render(request, "workflows/deploying.html", {"deploying": deploying})
     dated = list(dated_todos(plan, request.membership)) if vars(plan)["reminds"] else None
-    prefetch_related_objects([plan], steps_with_days())
+    prefetch_related_objects([plan], steps_with_days(plan.process))
     desk = next(iter(desks_of(request.membership, [plan])), None)
     asked = stages_asked([plan], desk.open_kinds)[plan.pk] if desk else None
     shown = Year(plan, request.membership, asked, dated)
@@ -208,7 +208,7 @@ def year_outcome(request: MemberRequest, code: str) -> HttpResponse:
     plan, who = plan_of(request, code), request.membership
     if plan.congress_id != who.congress_id or not plan.is_year:
         raise Http404
-    prefetch_related_objects([plan], steps_with_days())
+    prefetch_related_objects([plan], steps_with_days(plan.process))
     outcome = YearOutcome(Year(plan, who))
     home = HomePage(who, (), outcome.year.today)
     has_brief = outcome.sees_whole and plan.state in IN_FORCE

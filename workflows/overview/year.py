@@ -83,18 +83,21 @@ def of_the_stage(todos: QuerySet[Todo]) -> QuerySet[Todo]:
     return of_plan.alias(its_stage=stage_of_todo).filter(its_stage=OuterRef("stage"))
 
 
-def steps_with_days() -> Prefetch[Any]:
+def steps_with_days(process: str = "") -> Prefetch[Any]:
     """Return a prefetch of a plan's steps, as `dated_steps` annotates them."""
-    return Prefetch("steps", dated_steps())
+    return Prefetch("steps", dated_steps(process))
 
 
-def dated_steps() -> QuerySet[PlanStep]:
-    """Return the steps of all plans, annotated with everything that decides the state of their stages."""
-    return _steps_asking(*((name, kind[1]) for name, kind in kinds().items())).all()
+def dated_steps(process: str = "") -> QuerySet[PlanStep]:
+    """Return the steps of all plans, annotated with everything that decides the state of their stages.
+
+    The query is shorter if the caller names the `process` of the plans that it will ask about.
+    """
+    return _steps_asking(process, *((name, kind[1]) for name, kind in kinds().items())).all()
 
 
 @cache  # caches the queryset, which is slow to build, and never its results
-def _steps_asking(*stages_of_kinds: tuple[str, str]) -> QuerySet[PlanStep]:
+def _steps_asking(process: str, *stages_of_kinds: tuple[str, str]) -> QuerySet[PlanStep]:
     days = ScheduleEntry.objects.filter(plan=OuterRef("plan"), stage=OuterRef("stage"))
     dated = PlanStep.objects.annotate(**{day: Subquery(days.values(day)[:1]) for day in ("starts_on", "due_on")})
     rectifying = [kind for kind, stage in stages_of_kinds if stage == Stage.RECTIFICATION]
@@ -108,7 +111,7 @@ def _steps_asking(*stages_of_kinds: tuple[str, str]) -> QuerySet[PlanStep]:
     return dated.annotate(
         waits=Exists(tasks.filter(status__in=WAITING)),
         was_reached=Exists(tasks),
-        done_on=done_on(),
+        done_on=done_on(process),
         still_collects=Case(When(stage=Stage.OPINIONS, then=Exists(with_open_poster(listed))), default=False),
         has_todos=Exists(todos),
         subjects_left=Coalesce(Subquery(subjects.values("count")), 0),
@@ -147,7 +150,7 @@ class Year:
     @cached_property
     def _dated_steps(self) -> list[Any]:
         is_read = all(hasattr(step, "due_on") for step in self.steps)  # prefetched by `steps_with_days`
-        return self.steps if is_read else list(dated_steps().filter(plan=self.plan, is_taken=True))
+        return self.steps if is_read else list(dated_steps(self.plan.process).filter(plan=self.plan, is_taken=True))
 
     @cached_property
     def steps(self) -> list[PlanStep]:

@@ -107,11 +107,14 @@ def listed_stages(plan: Plan) -> list[str]:
     return list(dict.fromkeys(step.stage for step in steps_of(plan) if step.is_listed))
 
 
-def done_on() -> Case:
-    """Return an annotation for `PlanStep`: the last day on which its stage was worked on in the product, or NULL."""
+def done_on(only: str = "") -> Case:
+    """Return an annotation for `PlanStep`: the last day on which its stage was worked on in the product, or NULL.
+
+    `only` names the process of the plans, if they share one: the other flows then cost no subqueries.
+    """
     processes = defaultdict(list)  # flows that share a declaration share one subquery
-    for process, definition in DEFINITIONS.items():
-        for stage in definition.stages.values():
+    for process in [only] if only else DEFINITIONS:
+        for stage in DEFINITIONS[process].stages.values():
             if stage.done_on:
                 processes[stage.key, stage.done_on].append(process)
     days = (When(stage=key, plan__process__in=names, then=day()) for (key, day), names in processes.items())

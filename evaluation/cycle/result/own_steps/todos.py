@@ -57,7 +57,9 @@ def _has_its_turn(step: OwnStep) -> bool:
     plan = step.plan
     if plan.state in SEALED or step.concerns == Concerns.POOR or step.records.exists():
         return True
-    days = plan.steps.filter(is_taken=True, is_listed=True).annotate(day=done_on()).values_list("stage", "day")
+    days = (
+        plan.steps.filter(is_taken=True, is_listed=True).annotate(day=done_on(plan.process)).values_list("stage", "day")
+    )
     listed = dict(days)
     worked_on = {Stage.DEPLOYMENT, *plan.on_paper, *(stage for stage, day in days if day)}
     order = order_of(plan, own_steps_of(plan))

@@ -279,6 +279,12 @@ class YearTable(Table):
         part = gettext("collected beforehand: %d") % record.opinions_collected
         return format_html("{} <small>{}</small>", total, part)
 
+    def value_report(self, record: Any, column: StageColumn) -> object:
+        """Export the plain state. Without these, the library would export what the page shows, with its markup."""
+        return column.value(record, self)
+
+    value_opinions = value_result = value_report
+
     def value_name(self, value: str) -> str:
         return value
 

@@ -1,5 +1,8 @@
 """The year's page answers the leader, and a deputy's page tells that deputy's year."""
 
+import io
+
+import openpyxl
 import pytest
 import time_machine
 from django.db import connection
@@ -128,6 +131,16 @@ def test_the_pages_ask_no_more_for_120_deputies_than_for_15(people):
 
     many, few = queries(people.stranger, 120), queries(people.insider, 15)
     assert [more <= fewer for more, fewer in zip(many, few, strict=True)] == [True] * 3, (many, few)
+
+
+def test_the_excel_file_of_the_year_has_plain_states_and_numbers(people):
+    plan = ThreeHalls(people).play().plan
+    answer = sign_in(people.insider).get(reverse("year_of", args=[plan.code]), {"format": "xlsx"})
+    heading, *rows = openpyxl.load_workbook(io.BytesIO(answer.getvalue())).active.values
+    cells = dict(zip(heading, zip(*rows, strict=True), strict=True))
+    assert not [cell for row in rows for cell in row if "<" in str(cell)]
+    assert {type(count) for count in cells["意见"]} == {int}
+    assert cells["测评"][cells["代表"].index("丙一")] == "已宣布 · 人工计票"
 
 
 def test_the_home_page_has_the_coming_days(people, town_plan):

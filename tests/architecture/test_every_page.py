@@ -1,6 +1,8 @@
 """Every page that a role can reach by links, in both languages: whole, light, translated, without dead ends."""
 
+import io
 import re
+import zipfile
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
@@ -15,6 +17,8 @@ from documents.tables import MEDIA_TYPE
 from evaluation.base.core.models import Job
 from evaluation.base.core.pages.site_map import guide_entries
 from evaluation.base.roster.models import Membership
+from evaluation.outcomes.points.ledger.posting import bring_up_to_date
+from evaluation.outcomes.points.models import YearCount
 from tests.architecture.reading import Page, everything_in_the_database, faulty_controls
 from tests.menus import QUERIES_OF_MENU, QUERIES_OF_OWN_STEPS
 from tests.year import Year
@@ -24,11 +28,12 @@ LARGEST = 100 * 1024  # bytes of HTML
 QUERIES = 25  # a page with a query for each row has more in the rehearsed year
 # Excel files that sum up a whole year; a worker makes those of a large one
 OF_A_YEAR = {"figures as Excel": 35, "own_return as Excel": 35, "export_archive_index": 40}
-# pages that gather a whole paper, and the two lists with everybody's points, which count anew if they are behind
-DO_MORE = {"letter": 130, "write_paper": 130, "kept_copy": 130, "points": 40, "term_table": 50}
+# pages that gather a whole paper, and the table of the whole term
+DO_MORE = {"letter": 130, "write_paper": 130, "kept_copy": 130, "final_version of the office": 40, "term_table": 50}
 DO_MORE |= {"assessment": 60, "year_outcome": 50}  # they gather every stage of a year: see test_at_a_glance.py
 DO_MORE["own_return"] = DO_MORE["own_figures"] = OF_A_YEAR["own_return as Excel"]  # they show that whole file
 MACHINE_DATE = re.compile(r"\b20\d\d-\d\d-\d\d\b")
+END_TAG = b"&lt;/"  # as it stands in the XML of a cell
 OF_ONE = re.compile(r"\?(?:about|meeting)=")  # another page under the same name
 InData = Callable[[str], bool]
 ALIKE = 2  # so many pages of one name are looked at, one in the middle of the year: others are made alike
@@ -78,8 +83,8 @@ def _walk(client: Client, language: str, in_data: InData, alike: Counter[str], *
         elif answer.streaming:
             for close in vars(answer)["_resource_closers"]:  # close() itself would close the test's database too
                 close()
-        elif answer.get("Content-Type") == MEDIA_TYPE and queries > OF_A_YEAR.get(name, QUERIES):
-            yield f"{path}: {queries} queries"
+        elif answer.get("Content-Type") == MEDIA_TYPE:
+            yield from (f"{path}: {fault}" for fault in _faults_of_workbook(answer.content, name, queries))
         elif answer.get("Content-Type", "").startswith("text/html"):
             text = answer.content.decode()
             if "<html" in text:
@@ -106,9 +111,11 @@ def _visit(client, path):
 def _name(path: str) -> str:
     """The name of the page behind an address; "" when there is none."""
     try:
-        return str(resolve(path.partition("?")[0]).view_name) + " as Excel" * ("format=xlsx" in path)
+        name = str(resolve(path.partition("?")[0]).view_name)
     except Resolver404:
         return ""
+    of_the_office = name == "final_version" and path.startswith("/papers/office/")
+    return name + " of the office" * of_the_office + " as Excel" * ("format=xlsx" in path)
 
 
 def _wait(waiting: dict[str, str], seen: set[str], paths: Iterable[str], came_from: str) -> None:
@@ -142,6 +149,8 @@ def test_every_page_of_every_role(rehearsed: Callable[[str], Year], signed_in: C
     second = connection.vendor != "sqlite"
     for until in ("",) if second else (*IN_THE_MIDDLE, ""):
         year, seen_in_english = rehearsed(until), Counter[str]()
+        for counted in YearCount.objects.all():  # as at night; else the page that the walk meets first counts anew
+            bring_up_to_date(counted.congress, counted.year)
         in_data = everything_in_the_database()
         for role in WORKING if until else ROLES:
             most = ALIKE if role in WORKING and not (until or second) else 1
@@ -191,6 +200,14 @@ def _faults(page: Page, text: str, queries: int, in_data: InData) -> Iterator[st
         yield "no title"
     for words in page.untranslated(in_data):
         yield f"not translated: {words}"
+
+
+def _faults_of_workbook(content, name, queries):
+    if queries > OF_A_YEAR.get(name, QUERIES):
+        yield f"{queries} queries"
+    with zipfile.ZipFile(io.BytesIO(content)) as parts:
+        if any(END_TAG in parts.read(part) for part in parts.namelist()):
+            yield "the markup of a page in a cell"
 
 
 def _doubled(page: Page) -> Iterator[str]:

@@ -35,5 +35,5 @@ def test_the_signed_report_is_sent_sealed_and_supplemented(people, desk, phone):
     clerk.sees("封存档案后").presses("封存本年档案").sees("封存后继续办理的事项").sees("仍可对结果提出异议")
     seal_bundle(plan=plan, by=people.insider, cut_off=True)
     clerk = phone(people.insider).opens(f"/papers/{plan.code}/").sees("定稿待核对")
-    clerk.presses("述职评议工作报告").presses("更多").presses("比对或更换")
+    clerk.presses("述职评议工作报告").presses("比对或更换")
     uploads(clerk, PDF).sees("未作比对").opens(f"/archive/{plan.code}/").sees("下载补充卷1")

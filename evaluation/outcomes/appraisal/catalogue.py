@@ -18,7 +18,8 @@ from evaluation.outcomes.appraisal.transitions import FINALISE, REOPEN
 
 def _duty_file(congress: Congress, reference: str) -> Paper | None:
     number = int(reference) if re.fullmatch("[1-9][0-9]{0,8}", reference) else 0
-    mandate = Mandate.objects.filter(deputy__congress=congress, pk=number).first()
+    mandates = Mandate.objects.select_related("deputy__congress", "term", "group", "constituency")
+    mandate = mandates.filter(deputy__congress=congress, pk=number).first()
     return duty_file(DutyFile(mandate, system_membership(congress))) if mandate else None
 
 

@@ -82,7 +82,7 @@ class PaperRow(NamedTuple):
 def list_papers(request: MemberRequest, code: str) -> HttpResponse:
     """List the papers of the year as a whole, of a deputy (`?about=`) or of a meeting (`?meeting=`).
 
-    `?paper=` names the one that is drawn. Without it, that is the first.
+    `?paper=` names the one that is drawn. Without it, that is the first. A search or an order lists the deputies.
     """
     by = request.membership
     plan = plan_of(by, code)
@@ -97,14 +97,20 @@ def list_papers(request: MemberRequest, code: str) -> HttpResponse:
         kit = {"meeting": meeting, "kit": Kit.objects.filter(meeting=meeting).last(), "job": last_job(meeting)}
         facts = _facts(request, plan, of_meeting(meeting)) | _copies(by, holder_of(plan), meeting_code=meeting.code)
         return render(request, "archive/list_papers.html", {**facts, **kit, "title": meeting.title})
-    deputies = deputies_of(plan)
-    if by.role == Role.GROUP_LEADER:
-        deputies = deputies.filter(group=by.group).exclude(mandate__deputy_id=by.deputy_id or 0)
+    if request.GET.keys() & {"q", "page", "sort"}:
+        return _list_deputies(request, plan)
     facts = _facts(request, plan, [entry for entry in of_plan(plan) if may_read(by, plan, entry)])
     facts |= {"is_withheld": by.role == Role.ORGANISER and is_evaluated_in(by, plan)}
     facts |= {"meetings": meetings, **_copies(by, plan, of_the_year=True, assessment=None)}
+    return render(request, "archive/list_papers.html", facts)
+
+
+def _list_deputies(request: MemberRequest, plan: Plan) -> HttpResponse:
+    by, deputies = request.membership, deputies_of(plan)
+    if by.role == Role.GROUP_LEADER:
+        deputies = deputies.filter(group=by.group).exclude(mandate__deputy_id=by.deputy_id or 0)
     table = DeputiesTable(deputies, exclude=() if plan.is_about_deputies else ("group",))
-    return render_list(request, table, "archive/list_papers.html", facts, excel=False)
+    return render_list(request, table, "archive/papers_by_deputy.html", {"plan": plan}, excel=False)
 
 
 def paper_rows(by: Membership, plan: Plan, entries: Iterable[Entry]) -> list[PaperRow]:

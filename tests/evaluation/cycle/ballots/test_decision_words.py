@@ -107,7 +107,7 @@ def test_a_rated_project_keeps_its_talks(clerk):
 @pytest.mark.parametrize("subjects", ["deputy", "department", "matter"])
 def test_only_deputies_have_a_group_in_the_list_of_papers(clerk, subjects):
     plan = hold(clerk, subjects=subjects).plan
-    assert ("代表小组" in main_of(clerk, "list_papers", plan.code)) == (subjects == "deputy")
+    assert ("代表小组" in main_of(clerk, "list_papers", plan.code, sort="name")) == (subjects == "deputy")
 
 
 def test_the_form_for_projects_still_offers_deputies_by_that_name(clerk, settings):

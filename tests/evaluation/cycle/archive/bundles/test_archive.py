@@ -294,7 +294,9 @@ def test_who_sees_what(finished: Assessment, people: People, signed_in: SignIn) 
     assert reader.get(reverse("list_papers", args=[plan.code])).status_code == 404
     assert reader.post(reverse("seal_bundle", args=[plan.code])).status_code == 403
     leader = signed_in(people.other_leader)
-    assert "唐小溪" not in leader.get(reverse("list_papers", args=[plan.code])).content.decode()
+    deputies = reverse("list_papers", args=[plan.code], query={"sort": "name"})
+    assert "唐小溪" in signed_in(people.insider).get(deputies).text
+    assert "唐小溪" not in leader.get(deputies).text
     for who in (people.deputy, people.collector, people.stranger, people.superior):
         browser = signed_in(who)
         assert browser.get(reverse("archive", args=[plan.code])).status_code == 404

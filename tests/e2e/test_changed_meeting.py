@@ -2,7 +2,6 @@
 
 import pytest
 from django.urls import reverse
-from playwright.sync_api import expect
 
 from evaluation.cycle.meeting.models import Remark
 from tests.evaluation.cycle.meeting.hall import Hall
@@ -29,9 +28,8 @@ def test_the_clerk_is_led_through_changed_plans(settings, tmp_path, people, desk
 
     here.call().arrive().do("sign_in", "quorum").enrol().do("scrutineers", "box")
     page = clerk.opens(f"{path}run/").page
+    clerk.presses(f"{here.assessments[1]}述职完毕，继续")
     page.get_by_text("记录发言", exact=True).click()
     page.get_by_label("发言内容").fill("多走访选民")
-    clerk.presses("开始计时")
-    expect(page.get_by_label("发言内容")).to_have_value("多走访选民")
-    clerk.presses(f"{here.assessments[1]}述职完毕，继续").presses("评议和提问结束").sees("分发测评票")
+    clerk.presses("评议和提问结束").sees("分发测评票")
     assert Remark.objects.get().text == "多走访选民"

@@ -147,6 +147,10 @@ class DeputyYear:
         return results.notified_on(self.result) if self.result else None
 
     @property
+    def has_feedback(self) -> bool:
+        return Stage.FEEDBACK in listed_stages(self.plan)
+
+    @property
     def fed_back_on(self) -> date | None:
         return results.fed_back_on(self.result) if self.result else None
 
@@ -174,7 +178,7 @@ class DeputyYear:
     @property
     def own_letters(self) -> range:
         """Return the numbers of the letters that the deputy was handed, for the deputy alone."""
-        is_given = self.about.subject.is_reader(self.reader) and Stage.FEEDBACK in listed_stages(self.plan)
+        is_given = self.about.subject.is_reader(self.reader) and self.has_feedback
         handed = len(self.result.handovers.all()) if self.result and self.reads_words and is_given else 0
         return range(1, handed + 1)
 

@@ -96,7 +96,8 @@ def _row(row: SheetRow, columns: list[_Column], numbered: str, *, is_faulty: boo
             folded.append(f"<p {about}>{inside}</p>")
         else:
             is_heading = heading and column is columns[0]
-            cells.append(f'<th scope="row">{inside}</th>' if is_heading else f"<td {about}>{inside}</td>")
+            cell = f"<td {about}>{inside}</td>" if inside else "<td></td>"
+            cells.append(f'<th scope="row">{inside}</th>' if is_heading else cell)
     further = ""
     if folded:
         names = [column.name for column in columns if column.is_folded and column.name in row.fields]

@@ -26,6 +26,7 @@ from django.utils.translation import gettext, gettext_noop
 from evaluation.base.core.errors import DayInFuture, DayTooEarly, NotTheOwner
 from evaluation.base.core.models import Recording, Scan
 from evaluation.base.core.notices import announce
+from evaluation.base.core.per_save import once_per_save
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -108,6 +109,11 @@ def recording(
 ) -> Membership:
     """Return a copy of `by` that records an action which happened `on` that day. Pass `owner` if there are several."""
     return _with_entry(by, Entry(on, note.strip(), scans, owner))
+
+
+def as_recorder(by: Membership) -> Membership:
+    """Return a copy of `by` with which to ask what it may record, on whatever day."""
+    return recording(by, on=timezone.localdate())
 
 
 def continuing(by: Membership, saved: Recording) -> Membership:
@@ -316,6 +322,7 @@ def logged_with(by: Membership) -> dict[str, str]:
     return day | ({"recorded_for": saved.owner_name} if saved.owner_name else {})
 
 
+@once_per_save
 def _users_of(owner: Owner) -> set[int]:
     whose = Q(pk=owner.member_id or 0) | Q(deputy=owner.deputy_id or 0) | Q(department=owner.department_id or 0)
     accounts = apps.get_model("roster.Membership").objects.filter(whose, ended_at=None)

@@ -7,7 +7,9 @@ the rows a user can act on. See `evaluation/cycle/report` for an example.
 import functools
 import inspect
 from annotationlib import Format
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from dataclasses import KW_ONLY, dataclass
 from functools import reduce
 from operator import and_
@@ -17,12 +19,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple, cast
 from django.core.exceptions import ObjectDoesNotExist
 from django.db import connection
 from django.db.models import BooleanField, ExpressionWrapper, Model, Q, QuerySet
-from django.utils import timezone
 
 from documents.rollback import atomic_with_files
 from evaluation.base.core import recording
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.errors import DeletedMeanwhile, NotAllowed, NotRecordable, NotYourself
+from evaluation.base.core.per_save import sharing_reads
 from evaluation.base.core.undoing import way_back
 
 if TYPE_CHECKING:
@@ -181,16 +183,24 @@ class Transition[M: Model]:
 
     def lock(self, by: Membership, subject: Model) -> tuple[M, Model]:
         """Lock the row and check all conditions. Return the reloaded (row, subject), or raise the refusal."""
-        pk = self.row_of(subject).pk
-        if connection.features.has_select_for_update:  # SQLite's transaction has locked everything already
-            self._lock_rows(pk)
-        # joined data may be stale after waiting for the locks, so read the row only now, while checking it
-        conditions = self.conditions(by)
-        passed = self.rows().filter(*_holds(conditions), pk=pk).first()
-        row = passed or self._reload(pk)
-        if not passed:
-            self._refuse(by, row, conditions)
+        asked = self.row_of(subject)
+        checked = _checked.get()
+        row = checked.take(self, by, asked) if checked else None
+        if row is None:
+            row = self.lock_all(by, [asked.pk]).get(asked.pk)
+        if row is None:
+            row = self._reload(asked.pk)
+            self._refuse(by, row, self.conditions(by))
         return row, row
+
+    def lock_all(self, by: Membership, keys: Collection[Any]) -> dict[Any, M]:
+        """Lock these rows, and return by key those that meet all conditions, as they are now."""
+        if connection.features.has_select_for_update:  # SQLite's transaction has locked everything already
+            for pk in sorted(keys):
+                with suppress(ObjectDoesNotExist):
+                    self._lock_rows(pk)
+        # joined data may be stale after waiting for the locks, so read the rows only now, while checking them
+        return {row.pk: row for row in self.rows().filter(*_holds(self.conditions(by)), pk__in=keys)}
 
     def log(self, by: Membership, about: Model, facts: Facts) -> None:
         log_event(by, self.name, about, **facts)
@@ -212,6 +222,51 @@ class Transition[M: Model]:
                 raise condition.refusal(role=by.get_role_display(), state=state, name=str(row))
 
 
+@dataclass(frozen=True, slots=True)
+class _Checked:
+    """The rows on which `by` was found to be allowed a transition."""
+
+    transition: Transition[Any]
+    by: Membership
+    rows: dict[Any, Model]
+    repeatedly: bool
+
+    def take[M: Model](self, transition: Transition[M], by: Membership, asked: M) -> M | None:
+        """Return the checked row if this is the action that it was checked for. Any action on it uses the check up."""
+        row = self.rows.get(asked.pk)
+        if row is None or row != asked:
+            return None
+        is_meant = transition is self.transition and _capacity(by) == _capacity(self.by)
+        if not (is_meant and self.repeatedly):
+            del self.rows[asked.pk]
+        return cast("M", row) if is_meant else None
+
+
+_checked: ContextVar[_Checked | None] = ContextVar("checked_rows", default=None)
+
+
+def _capacity(by: Membership) -> tuple[int, bool | None]:
+    """Return what decides the permission: who acts, and whether in person, as a recorder or within a recording."""
+    entry = recording.entry_of(by)
+    return by.pk, entry.is_running if entry else None
+
+
+@contextmanager
+def checked_together[M: Model](
+    transition: Transition[M], by: Membership, rows: Iterable[M], *, repeatedly: bool = False
+) -> Iterator[None]:
+    """Lock and check these rows in one go, for the actions that the block runs on them. It also shares their reads.
+
+    Use it inside a transaction, where no action in the block bears on whether another row passes. A check serves one
+    action; with `repeatedly`, any number, for an action that only adds something to its row. A row that fails, or on
+    which another action has run, is checked by itself, so every refusal is that of a single entry.
+    """
+    with sharing_reads():
+        keys = {row.pk for row in rows}
+        with _checked.set(_Checked(transition, by, {**transition.lock_all(by, keys)} if keys else {}, repeatedly)):
+            yield
+
+
 def allowed[M: Model](by: Membership, transition: Transition[M], subject: Model) -> bool:
     """Return whether `by` may do this to the row now. Use it to decide whether to show a button."""
     row = transition.row_of(subject)
@@ -224,7 +279,7 @@ def may_record[M: Model](
     by: Membership, transition: Transition[M], subject: Model, *, in_any_state: bool = False
 ) -> bool:
     """Return whether `by` may record this on somebody's behalf now. Use it to decide whether to show a button."""
-    recorder = recording.recording(by, on=timezone.localdate())
+    recorder = recording.as_recorder(by)
     if not transition.role_may(recorder):
         return False
     return (

@@ -9,6 +9,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from evaluation.base.core.pages.per_page import once_per_page
+from evaluation.base.core.per_save import once_per_save
 from evaluation.base.roster.accounts.lapsing import in_force, lapsed_among
 from evaluation.base.roster.models import Congress, Membership, Term
 from evaluation.base.roster.relations import while_in_office
@@ -256,10 +257,15 @@ def heard_with(case: Assessment) -> Q:
     return together if rules_of(case.plan).evaluators != "voters" else together & Q(group=case.group_id)
 
 
+@once_per_save
+def _lapsed(roles: frozenset[Membership | None]) -> set[int]:
+    return lapsed_among(roles)
+
+
 def acting_reviewers(abouts: Collection[Assessment]) -> list[Membership | None]:
     """Each one's named reviewer. None where the office acts, as after that role has ended or lapsed."""
     named = [about.reviewer for about in abouts]
-    lapsed = lapsed_among(named)
+    lapsed = _lapsed(frozenset(named))
     return [role if role and role.ended_at is None and role.pk not in lapsed else None for role in named]
 
 

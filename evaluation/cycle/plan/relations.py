@@ -6,6 +6,7 @@ What belongs to an assessment (a report, an item, a result) asks with `of`.
 from django.db.models import Exists, OuterRef, Q
 
 from evaluation.base.core.pages.per_page import is_page, once_per_page
+from evaluation.base.core.per_save import once_per_save
 from evaluation.base.core.transitions import NOBODY, Relation, through
 from evaluation.base.roster.hooks import READ_WITH_ROLES
 from evaluation.base.roster.models import Mandate, Membership
@@ -106,6 +107,7 @@ def cases_of(by: Membership) -> list[Assessment]:
 
 
 @once_per_page
+@once_per_save
 def interested(by: Membership) -> Q:
     """Conflicts of interest: the user, and deputies evaluated with them unless the plan allows peer review."""
     closed = oneself(by)

@@ -36,13 +36,13 @@ def on_event(by: Membership, action: str, targets: Sequence[Model], **_kwargs: o
     for target in targets:
         model = target._meta.model  # noqa: SLF001 - `request.user` is a lazy object of another type
         if todos.has_todos(model) and not isinstance(target, Plan | Assessment):  # these two are refreshed below
-            todos.refresh(model, [target.pk])
+            todos.refresh_soon(model, [target.pk])
         if isinstance(target, Congress) and action.startswith("figures."):
             _follow_returns(by, target.pk, target.parent_id)
     for plan, subjects in _subjects(action, targets).items():
         if subjects:
             subjects.update(_unrated(plan) if action.startswith("result.") else {})
-            todos.refresh(Assessment, subjects)
+            todos.refresh_soon(Assessment, subjects)
         if plan in targets and _needs_new_process(plan):
             start_anew(plan)
             _follow_returns(by, plan.congress_id)

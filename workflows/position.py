@@ -29,6 +29,7 @@ from workflows.scope import Scope, round_of, rounds
 WAITING = (STATUS.NEW, STATUS.STARTED)
 
 
+@todos.kept_current()
 def follow(
     plan_id: int, by: Membership | None = None, groups: Collection[int | None] = (), *, check_newcomers: bool = True
 ) -> bool:
@@ -86,6 +87,7 @@ def _stop(plan: Plan, process: Process) -> bool:
     return runs
 
 
+@todos.kept_current()
 def start_anew(plan: Plan) -> None:
     """Replace the plan's process with a new one, which advances by itself to the first incomplete step."""
     cycle_of(plan, lock=True)

@@ -8,7 +8,9 @@ A rule takes many subjects at once, so one deputy and a thousand cost the same n
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
 from dataclasses import dataclass
 from datetime import date
 from functools import cache
@@ -25,6 +27,7 @@ from evaluation.base.core.models import Todo
 
 Rule = Callable[[Sequence[Any]], Iterable[Todo]]
 WRITTEN = ("role", "group_id", "department_id", "deputy_id", "member_id", "due_on", "expires_on")
+_put_off: ContextVar[dict[type[Model], set[int]] | None] = ContextVar("put_off_todos", default=None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,6 +182,35 @@ def refresh(model: type[Model], ids: Iterable[int]) -> bool:
         list(rows.order_by("pk").values_list("pk"))
     stored = Todo.objects.filter(subject_type=name, subject_id__in=subject_ids).order_by()
     return store(wanted(model, subject_ids), stored)
+
+
+@contextmanager
+def refreshing_once() -> Iterator[None]:
+    """Leave what `refresh_soon` is asked for to the end of this block of actions, which must not read to-dos."""
+    with _put_off.set(defaultdict(set)):
+        yield
+        _catch_up()
+
+
+@contextmanager
+def kept_current() -> Iterator[None]:
+    """Let this block read to-dos inside `refreshing_once`: they are refreshed before it, and at once in it."""
+    _catch_up()
+    with _put_off.set(None):
+        yield
+
+
+def refresh_soon(model: type[Model], ids: Iterable[int]) -> None:
+    """Refresh these subjects now, or with all others at the end of the `refreshing_once` block."""
+    if (put_off := _put_off.get()) is None:
+        refresh(model, ids)
+    else:
+        put_off[model].update(ids)
+
+
+def _catch_up() -> None:
+    while put_off := _put_off.get():
+        refresh(*put_off.popitem())
 
 
 def store(asked: Iterable[Todo], stored: Iterable[Todo]) -> bool:

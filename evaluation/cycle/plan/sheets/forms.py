@@ -26,6 +26,8 @@ from documents.forms.seen import decides_on
 from documents.rollback import atomic_with_files
 from evaluation.base.core.audit import batched_events, deferring_work
 from evaluation.base.core.recording import event_day_error, recording
+from evaluation.base.core.todos import refreshing_once
+from evaluation.base.core.transitions import checked_together
 from evaluation.base.core.wording import join_words
 from evaluation.cycle.plan.actions.common import lock_assessments
 from evaluation.cycle.plan.models import Plan
@@ -35,8 +37,9 @@ from evaluation.cycle.plan.sheets.cells import DeadlineCell, KnownCell
 from evaluation.cycle.plan.sheets.table import table_of
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
+    from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
+    from evaluation.base.core.transitions import Transition
     from evaluation.base.roster.models import Membership
     from evaluation.base.roster.requests import MemberRequest
     from evaluation.base.table_reader.layouts import Column
@@ -94,7 +97,7 @@ class SheetRow(forms.Form):
             self.known[name] = date_format(shown) if isinstance(shown, date) else shown
 
     def save(self, by: Membership) -> None:
-        """Run the actions. A Refusal or ValidationError is shown at this row."""
+        """Run the actions, unless the sheet has its own `save_rows`. A refusal is shown at this row."""
         raise NotImplementedError
 
     def recorder(self, by: Membership, **details: Any) -> Membership:
@@ -151,7 +154,7 @@ class Sheet(forms.Form):
     folded: tuple[str, ...] = ()
     """The columns that most rows leave empty. They open from the row's own button."""
     repeated_actions: ClassVar[tuple[str, ...]] = ()
-    """The names of the actions that many rows run. To-dos follow them once, after the last row."""
+    """The names of the actions that many rows run. Their listeners hear of them once, after the last row."""
     most_cells, most_megabytes = MOST_CELLS, MOST_MEGABYTES
     day = DayField(label=_("Day on which it happened"), initial=timezone.localdate)
 
@@ -219,7 +222,7 @@ class Sheet(forms.Form):
     def save(self, by: Membership, **_for_all: Any) -> int:
         """Save all filled rows or none, and return how many they were."""
         self._lock()
-        with batched_events(*self.repeated_actions):
+        with refreshing_once(), batched_events(*self.repeated_actions):
             self.save_rows([row for row in self.filled_rows if row.is_valid()], by)
             if faulty := self.faulty_rows:
                 raise forms.ValidationError(_("Nothing was saved. Rows to check, marked below: %d") % len(faulty))
@@ -227,10 +230,8 @@ class Sheet(forms.Form):
         return len(self.filled_rows)
 
     def save_rows(self, rows: Sequence[Any], by: Membership) -> None:
-        """Save these valid rows one by one. A sheet may write in batches what many of them share."""
-        for row in rows:
-            with faults_shown_at(row):
-                row.save(by)
+        """Save these valid rows one by one. A sheet with many rows runs each of its actions with `save_together`."""
+        save_each(rows, lambda row: row.save(by))
 
     def finish(self, by: Membership) -> None:
         """What follows all rows, in the same transaction."""
@@ -244,12 +245,27 @@ class Sheet(forms.Form):
             list(rows.select_for_update(no_key=True).order_by("pk").values_list("pk"))
 
 
+def save_each[R: SheetRow](rows: Iterable[R], save: Callable[[R], object]) -> None:
+    """Call `save` with each of these rows that has no fault so far."""
+    for row in rows:
+        if not row.errors:
+            with faults_shown_at(row):
+                save(row)
+
+
+def save_together[R: SheetRow, M: Model](
+    transition: Transition[M], by: Membership, subjects: Mapping[R, M], save: Callable[[R], object]
+) -> None:
+    """Like `save_each`, where `save` runs this transition on the row's subject. They are checked in one query."""
+    with checked_together(transition, by, subjects.values()):
+        save_each(subjects, save)
+
+
 @contextmanager
 def faults_shown_at(*rows: SheetRow) -> Iterator[None]:
-    """Undo the block if it is refused, and show the reason at these rows."""
+    """Show at these rows why the block is refused. `Sheet.save` then undoes the whole save."""
     try:
-        with atomic_with_files():
-            yield
+        yield
     except (Refusal, forms.ValidationError) as fault:
         for row in rows:
             row.add_error(None, str(fault) if isinstance(fault, Refusal) else fault)

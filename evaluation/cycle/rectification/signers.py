@@ -5,6 +5,7 @@ from dataclasses import replace
 from django.db.models import Q
 
 from evaluation.base.core.pages.per_page import once_per_page
+from evaluation.base.core.per_save import once_per_save
 from evaluation.base.core.recording import Owner
 from evaluation.base.roster.models import Deputy, Mandate, Membership
 from evaluation.base.roster.states import GroupRole, Role
@@ -29,7 +30,11 @@ def name_of_actor(by: Membership) -> str:
 
 def signers_of(row: Item | Assessment) -> list[Owner]:
     """The named reviewer, the office, then the group's leaders, who need no account. Never the deputy."""
-    about = row if isinstance(row, Assessment) else row.assessment
+    return _signers(row if isinstance(row, Assessment) else row.assessment)
+
+
+@once_per_save
+def _signers(about: Assessment) -> list[Owner]:
     [named] = acting_reviewers([about])
     term = about.mandate.term_id if about.mandate else about.plan.term_id
     leaders = Mandate.objects.filter(group=about.group_id or 0, term=term or 0)

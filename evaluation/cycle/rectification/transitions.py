@@ -10,6 +10,7 @@ from django.db.models import Exists, OuterRef, Q
 
 from evaluation.base.cases.models import Step
 from evaluation.base.cases.transitions import OfCase
+from evaluation.base.core.per_save import once_per_save
 from evaluation.base.core.recording import in_person
 from evaluation.base.core.transitions import NOBODY, Condition, Transition, through
 from evaluation.base.core.undoing.way_back import NO_CHANGE, REPEAT, Correction, Undo
@@ -295,7 +296,12 @@ TAKE_BACK_RULING = ruling(
 
 def speaks_for_office(by: Membership, about: Assessment) -> bool:
     """Whether what this person enters needs no approval: also what they record for the deputy."""
-    return by.role not in SUBJECT_ROLES and DECIDE.may(in_person(by), about)
+    return by.role not in SUBJECT_ROLES and _may_decide((in_person(by), about))
+
+
+@once_per_save
+def _may_decide(asked: tuple[Membership, Assessment]) -> bool:
+    return DECIDE.may(*asked)
 
 
 def is_office_for(by: Membership, about: Assessment) -> bool:

@@ -10,6 +10,7 @@ from django.utils.translation import gettext
 from evaluation.base.cases.models import Step
 from evaluation.base.core.actions import atomic_action
 from evaluation.base.core.audit import log_events
+from evaluation.base.core.per_save import forget_reads, once_per_save
 from evaluation.base.core.recording import check_not_before, entry_of, happened_at, recording_of
 from evaluation.base.core.todos import refresh
 from evaluation.base.core.transitions import Logged, action
@@ -33,7 +34,16 @@ from evaluation.cycle.rectification.errors import (
 from evaluation.cycle.rectification.models import Decision, Dispute, Item, ListClosing
 from evaluation.cycle.rectification.problems.account import account_of
 from evaluation.cycle.rectification.problems.following import pass_on_wording, taken_from
-from evaluation.cycle.rectification.problems.raised import FIELDS, Origin, key_of, link_to
+from evaluation.cycle.rectification.problems.raised import (
+    FIELDS,
+    Candidate,
+    Origin,
+    answers_about,
+    key_of,
+    link_to,
+    raised_about,
+    unanswered,
+)
 from evaluation.cycle.rectification.queries import (
     closing_of,
     is_sealed,
@@ -84,12 +94,12 @@ def add_item(
     is always self-identified (自查), regardless of `source`. With sign-off, it is a proposal.
     Raises NotRectified if the plan has no rectification stage, ListClosed if the list is closed, and NotReleased.
     """
-    if closing := closing_of(assessment):
+    if closing := _closing(assessment):
         day = date_format(timezone.localdate(closing.closed_at), "DATE_FORMAT")
         raise ListClosed(name=assessment.subject.name, day=day)
     if not problem.strip():
         raise WordsNeeded(field=Item._meta.get_field("problem").verbose_name)  # noqa: SLF001 - Django documents it
-    if isinstance(raised, Opinion) and not released_about(assessment).filter(pk=raised.pk).exists():
+    if isinstance(raised, Opinion) and raised.pk not in _released(assessment):
         raise NotReleased
     is_approved = speaks_for_office(by, assessment)
     _name, origin = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role in SUBJECT_ROLES else source))
@@ -120,7 +130,23 @@ def add_item(
 
 
 def _is_unanswered(assessment: Assessment, raised: Origin) -> bool:
-    return any(key_of(raised) in candidate.keys for candidate in account_of(assessment).unanswered)
+    left = unanswered(_raised(assessment), answers_about([assessment.pk])[assessment.pk])
+    return any(key_of(raised) in candidate.keys for candidate in left)
+
+
+@once_per_save
+def _closing(assessment: Assessment) -> ListClosing | None:
+    return closing_of(assessment)
+
+
+@once_per_save
+def _raised(assessment: Assessment) -> list[Candidate]:
+    return raised_about([assessment.pk])[assessment.pk]
+
+
+@once_per_save
+def _released(assessment: Assessment) -> set[int]:
+    return set(released_about(assessment).values_list("pk", flat=True))
 
 
 @action(CLOSE_LIST)
@@ -157,6 +183,7 @@ def reopen_list(*, assessment: Assessment, reason: str, by: Membership) -> Logge
     closing = reopen(ListClosing, assessment, reason, by)
     if closing is None:
         raise ListOpen(name=assessment.subject.name)
+    forget_reads()
     return Logged(assessment, {"turn": closing.turn})
 
 

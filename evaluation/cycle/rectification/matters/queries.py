@@ -15,6 +15,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.base.core.pages.per_page import once_per_page
+from evaluation.base.core.per_save import once_per_save
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.states import OpinionState
@@ -204,15 +205,23 @@ def public_matters(plans: Plans, raised: Iterable[Raised] | None = None) -> Publ
     )
 
 
+def matters_now(plan_id: int) -> PublicMatters:
+    """Return `public_matters` for an action. The rows of a save share the entries, and read the matters afresh."""
+    return public_matters([plan_id], _entries_of(plan_id))
+
+
+@once_per_save
+def _entries_of(plan_id: int) -> list[Raised]:
+    return public_entries([plan_id])
+
+
 def matter_rows() -> QuerySet[PublicMatter]:
     return PublicMatter.objects.select_related("plan")
 
 
 def matter_now(row: PublicMatter) -> Matter:
     """Return this matter as it stands now. It has no entries if it has lapsed."""
-    return next(
-        (matter for matter in public_matters([row.plan_id]).matters if matter.row.pk == row.pk), Matter(row, ())
-    )
+    return next((matter for matter in matters_now(row.plan_id).matters if matter.row.pk == row.pk), Matter(row, ()))
 
 
 def entries_in(row: PublicMatter) -> tuple[Raised, ...]:

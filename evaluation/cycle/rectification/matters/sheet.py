@@ -16,6 +16,7 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext, ngettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.base.core.transitions import checked_together
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.models import Plan
@@ -31,12 +32,12 @@ from evaluation.cycle.plan.sheets.cells import (
     SubjectCell,
     TextCell,
 )
-from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow, faults_shown_at
+from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow, save_each
 from evaluation.cycle.rectification.matters.actions import entries, handing
 from evaluation.cycle.rectification.matters.queries import Matter, public_matters, units_used
 from evaluation.cycle.rectification.matters.reversals import LAST_STEP
 from evaluation.cycle.rectification.matters.rows import key_of, matters_to_show
-from evaluation.cycle.rectification.matters.transitions import TAKE_BACK_STEP
+from evaluation.cycle.rectification.matters.transitions import HAND_OVER, OPEN, REPLY, TAKE_BACK_STEP, WORD
 from evaluation.cycle.rectification.models import PublicMatter
 from evaluation.cycle.result.raised.gathering import NO_SUBJECT, SOURCES, Raised, once_each
 
@@ -225,6 +226,7 @@ class MattersSheet(Sheet):
 
     row_class = _Row
     folded = ("chosen", "villages", "handed_on", "on", "move", "owner", "way_back")
+    repeated_actions = (OPEN.name, WORD.name, HAND_OVER.name, REPLY.name)
     unit = OpenChoiceCell(label=_("Handling unit"), required=False, widget=forms.TextInput({"list": "choices-unit"}))
     due_on = LastDayCell(label=pgettext_lazy("public matter", "Last day"), required=False)
 
@@ -265,11 +267,10 @@ class MattersSheet(Sheet):
         return day
 
     def save_rows(self, rows: Sequence[Any], by: Membership) -> None:
-        super().save_rows(rows, by)
-        for row in rows:
-            if row.cleaned_data.get("move") and not row.errors:
-                with faults_shown_at(row):
-                    row.move_entries(by)
+        """Moves come last, and share no reads: they change the entries."""
+        with checked_together(OPEN, by, [self.plan], repeatedly=True):
+            super().save_rows(rows, by)
+        save_each((row for row in rows if row.cleaned_data.get("move")), lambda row: row.move_entries(by))
 
 
 def _day_shown(day: date | None) -> str:

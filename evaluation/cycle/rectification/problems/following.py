@@ -9,6 +9,7 @@ from django.utils.text import Truncator
 
 from evaluation.base.core.free_text.personal_details import MASK
 from evaluation.base.core.models import Notice
+from evaluation.base.core.per_save import forget_reads, once_per_save
 from evaluation.base.core.recording import in_person
 from evaluation.base.core.texts import bare
 from evaluation.base.core.todos import refresh
@@ -55,15 +56,20 @@ def cause_to_end(item: Item) -> str:
     return "原意见已转交有关机关处理" if referred_to(source) else "原意见不予采纳" if set_aside_for(source) else ""
 
 
-def _subject_of(source: Source) -> Assessment | None:
+def _subject_id(source: Source) -> int | None:
     """Return whom it is about. An opinion can be about nobody, and is then nobody's problem."""
-    return source.agenda_item.assessment if isinstance(source, Remark) else source.assessment
+    return source.agenda_item.assessment_id if isinstance(source, Remark) else source.assessment_id
 
 
 def standing_words(source: Source) -> str:
     """The words in which it is passed on as a problem; empty if it is not."""
-    about = _subject_of(source)
-    return _standing([about.pk]).get(source, "") if about else ""
+    about = _subject_id(source)
+    return _standing_about(about).get(source, "") if about else ""
+
+
+@once_per_save
+def _standing_about(assessment: int) -> dict[Source, str]:
+    return _standing([assessment])
 
 
 def _standing(assessments: Sequence[int]) -> dict[Source, str]:
@@ -82,12 +88,15 @@ def pass_on_wording(origin: Origin | None, wording: str, by: Membership) -> None
 
     The words of another source only say that both are one problem: each voter's stay as they are.
     """
-    if not isinstance(origin, Source) or not is_wording(wording) or not (about := _subject_of(origin)):
+    if not isinstance(origin, Source) or not is_wording(wording) or not (number := _subject_id(origin)):
         return
-    standing = _standing([about.pk])
-    is_new = bare(wording) not in map(bare, standing.values())
-    if standing.get(origin) and is_new and allowed(in_person(by), REWORD_RAISED, about):
+    standing = _standing_about(number)
+    if not standing.get(origin) or bare(wording) in map(bare, standing.values()):
+        return
+    about = Assessment.objects.get(pk=number)
+    if allowed(in_person(by), REWORD_RAISED, about):
         reword_raised(assessment=about, origin=origin, text=wording, by=in_person(by))
+        forget_reads()
 
 
 def digest_of(words: str) -> str:
@@ -141,9 +150,8 @@ def _is_known(item: Item, source: Source) -> bool:
     """Whether the deputy has had its words, so that referring it or setting it aside has nothing to keep from them."""
     if item.measure and referred_to(source):
         return True
-    if not (subject := _subject_of(source)):
+    if not (about := _subject_id(source)):
         return False
-    about = subject.pk
     letters = Handover.objects.filter(result__assessment=about)
     told = {Told(*stored).key for letter in letters for stored in letter.told}
     gone = (RaisedState.REFERRED, RaisedState.SET_ASIDE)

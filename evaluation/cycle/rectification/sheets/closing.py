@@ -7,8 +7,10 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.merging import proposed
 from evaluation.base.cases.models import Step
+from evaluation.base.core.audit import batched_events
 from evaluation.base.core.models import Todo
-from evaluation.base.core.recording import recording
+from evaluation.base.core.recording import as_recorder, recording
+from evaluation.base.core.transitions import checked_together
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.sheets.forms import Sheet
@@ -47,7 +49,9 @@ class ClosingSheet(Sheet):
 
     def finish(self, by: Membership) -> None:
         if self.cleaned_data.get("close"):
-            self.closed = tuple(self._close(about, by) for about in self.closable)
+            lists = list(self.closable)
+            with batched_events(CLOSE_LIST.name), checked_together(CLOSE_LIST, as_recorder(by), lists):
+                self.closed = tuple(self._close(about, by) for about in lists)
 
     def _close(self, about: Assessment, by: Membership) -> Assessment:
         last = Step.objects.filter(case__item__assessment=about, action=SIGN_OFF.name).aggregate(at=Max("at"))["at"]

@@ -1,13 +1,14 @@
 """A row for each problem that awaits a decision, a measure or approval, and blank rows for further ones."""
 
-from collections.abc import Iterator
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any, ClassVar, cast
 
 from django import forms
 from django.contrib import messages
-from django.db.models import Count
+from django.db.models import Count, prefetch_related_objects
 from django.template.loader import render_to_string
 from django.utils import timezone
 from django.utils.html import format_html
@@ -20,9 +21,10 @@ from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.forms.doubts import question
 from evaluation.base.core.free_text.marks import Mark, marks_in
 from evaluation.base.core.models import Todo
-from evaluation.base.core.recording import recording
+from evaluation.base.core.per_save import sharing_reads
+from evaluation.base.core.recording import as_recorder, recording
 from evaluation.base.core.templatetags.marks import highlighted, printed_note
-from evaluation.base.core.transitions import allowed
+from evaluation.base.core.transitions import allowed, checked_together
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
@@ -34,7 +36,7 @@ from evaluation.cycle.plan.presenters.subject_column import link_to_subject
 from evaluation.cycle.plan.queries import assessments, due_on, is_unrated, listed_in, rules_of
 from evaluation.cycle.plan.recording import recorder
 from evaluation.cycle.plan.sheets.cells import DayCell, DeadlineCell, SubjectCell, TextCell
-from evaluation.cycle.plan.sheets.forms import SheetRow
+from evaluation.cycle.plan.sheets.forms import SheetRow, save_each, save_together
 from evaluation.cycle.plan.states import PlanState, Source, Stage
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.actions.deciding import LONGEST_PROBLEM, approve_item, decide_problem, unlist_item
@@ -119,6 +121,7 @@ def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[
 class _Row(SheetRow):
     item: Problem | None
     sheet: MeasuresSheet
+    to_plan: Item | None = None
     identified_by = ("problem",)
     headings: ClassVar = {column.field: column for column in (PROBLEM, MEASURE, DEADLINE, RESPONSIBLE)}
     about = SubjectCell()
@@ -214,6 +217,10 @@ class _Row(SheetRow):
         return {"due_on": None, "due_words": due} if isinstance(due, str) else {"due_on": due, "due_words": ""}
 
     @property
+    def wording(self) -> str:
+        return str(self.cleaned_data.get("problem") or (self.item.raised.problem if self.item else ""))
+
+    @property
     def listed_alike(self) -> Item | None:
         """Return the item on the list that has the words of this row."""
         wording = self.cleaned_data.get("problem", "")
@@ -292,7 +299,8 @@ class _Row(SheetRow):
         elif (self.stored or self.sheet).needs_sign_off:
             self.add_error("due_on", gettext("Enter a deadline here, or one for all rows."))
 
-    def save(self, by: Membership) -> None:
+    def decide(self, by: Membership) -> None:
+        """List the problem, approve it, or leave it out. Note the item if it is to get the row's measure."""
         typed = self.cleaned_data
         if self.stored and typed["lock_version"] != self.stored.lock_version:
             raise ChangedMeanwhile
@@ -303,7 +311,7 @@ class _Row(SheetRow):
             decide_problem(
                 assessment=self.item.about,
                 raised=self.item.raised if isinstance(self.item.raised, Item) else self.item.raised.origin,
-                problem=typed.get("problem") or self.item.raised.problem,
+                problem=self.wording,
                 even_if_listed="problem" not in self.fields,
                 part_of=None if self.is_declined else self.listed_alike,
                 reason=typed.get("reason", ""),
@@ -314,14 +322,18 @@ class _Row(SheetRow):
             return
         item = self._approve(self.stored, by) if self.stored else self._add(by)
         if self.sets_measure and (item == self.stored or not item.measure):
-            plan_item(
-                item=item,
-                measure=typed["measure"],
-                responsible=typed.get("responsible") or item.responsible or item.assessment.subject.name,
-                **self.deadline,
-                lock_version=item.lock_version,
-                by=self.recorder(by),
-            )
+            self.to_plan = item
+
+    def plan(self, by: Membership) -> None:
+        typed, item = self.cleaned_data, cast("Item", self.to_plan)
+        plan_item(
+            item=item,
+            measure=typed["measure"],
+            responsible=typed.get("responsible") or item.responsible or item.assessment.subject.name,
+            **self.deadline,
+            lock_version=item.lock_version,
+            by=self.recorder(by),
+        )
 
     def _approve(self, item: Item, by: Membership) -> Item:
         if not item.awaits_approval:
@@ -361,14 +373,34 @@ class _Row(SheetRow):
         return recording(by, on=listed_on, owner=OFFICE) if listed_on else self.recorder(by, owner=OFFICE)
 
 
+def _in_turns(rows: Sequence[_Row]) -> list[list[_Row]]:
+    """Split the rows so that each turn can first be listed as a whole, and then get its measures.
+
+    A row with the words of an earlier one waits for that one's measure. Stored items come before new ones. A reworded
+    proposal comes last: it may become part of the item of another row.
+    """
+    turns: dict[tuple[bool, bool, int], list[_Row]] = defaultdict(list)
+    times: Counter[tuple[Assessment | None, str]] = Counter()
+    for row in rows:
+        said = row.assessment, row.wording.strip()
+        times[said] += 1
+        turns[row.rewords_proposal, not row.stored, times[said]].append(row)
+    return [turns[key] for key in sorted(turns)]
+
+
 def _days_of_letters(rows: list[_Row]) -> dict[Assessment, date]:
     """Return the day of each deputy's letter, if their first problems are all in it and come with measures.
 
     The day in such a row is that of the deputy's answer, which the notice that asks for it cannot bear.
     """
-    days = {}
-    for about in {row.item.about for row in rows if row.item and not row.stored and row.sets_measure}:
-        own = [row for row in rows if row.assessment == about and not (row.stored or row.is_declined)]
+    days, new = {}, defaultdict(list)
+    for row in rows:
+        if not (row.stored or row.is_declined):
+            new[row.assessment].append(row)
+    planning = {row.item.about for row in rows if row.item and not row.stored and row.sets_measure}
+    prefetch_related_objects(list(planning), "result__handovers")
+    for about in planning:
+        own = new[about]
         raised = [row.item.raised for row in own if row.item and isinstance(row.item.raised, Candidate)]
         letters = list(about.result.handovers.all()) if hasattr(about, "result") else []
         is_in_letter = (
@@ -405,8 +437,11 @@ class MeasuresSheet(ClosingSheet):
 
     def find_open_lists(self, by: Membership) -> list[Assessment]:
         closed = ListClosing.objects.filter(assessment__plan=self.plan, reopened_at=None).values("assessment")
-        lists = ADD.open_to(recording(by, on=timezone.localdate()) if self.records else by).exclude(pk__in=closed)
+        lists = ADD.open_to(self._lister(by)).exclude(pk__in=closed)
         return listed_in(self.plan, lists.order_by("order", "pk"))
+
+    def _lister(self, by: Membership) -> Membership:
+        return as_recorder(by) if self.records else by
 
     def find_problems(self, by: Membership) -> list[Problem]:
         return _problems(self.plan, by, self.open_lists)
@@ -425,11 +460,6 @@ class MeasuresSheet(ClosingSheet):
             del self.columns["responsible"]
         if not any(isinstance(row.raised, Candidate) and row.raised.is_point for row in self.problems):
             del self.columns["no_problem"]
-
-    @property
-    def filled_rows(self) -> list[SheetRow]:
-        """A reworded proposal comes last: it may become part of the item of another row."""
-        return sorted(super().filled_rows, key=lambda row: isinstance(row, _Row) and row.rewords_proposal)
 
     @property
     def unread(self) -> int:
@@ -457,6 +487,15 @@ class MeasuresSheet(ClosingSheet):
         is_for_work = self.needs_sign_off or has_own_days or rules_of(self.plan).measures_by
         last = self.stage_ends if is_for_work and self.stage_ends and self.stage_ends >= today else None
         return days.values_list("due_on", flat=True).first() or last
+
+    @sharing_reads()
+    def save_rows(self, rows: Sequence[_Row], by: Membership) -> None:
+        for turn in _in_turns(rows):
+            lists = [row.assessment for row in turn if row.assessment and not row.stored]
+            with checked_together(ADD, self._lister(by), lists, repeatedly=True):
+                save_each(turn, lambda row: row.decide(by))
+            listed = {row: row.to_plan for row in turn if row.to_plan}
+            save_together(PLAN, as_recorder(by), listed, lambda row: row.plan(by))
 
     def finish(self, by: Membership) -> None:
         """Name the problems that stay undecided."""

@@ -1,5 +1,6 @@
 """A row for each item that is under way, awaits its sign-off, or that a voter says is not resolved."""
 
+from collections.abc import Sequence
 from datetime import date
 from functools import cached_property
 from typing import Any, ClassVar
@@ -16,7 +17,9 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.fields import LONGEST_REASON, DayField
 from documents.forms.merging import proposed
 from evaluation.base.cases.models import Step
-from evaluation.base.core.recording import event_day_error, recording
+from evaluation.base.core.per_save import sharing_reads
+from evaluation.base.core.recording import as_recorder, event_day_error, recording
+from evaluation.base.core.transitions import Transition
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.table_reader.cells import squeezed
@@ -25,7 +28,7 @@ from evaluation.cycle.plan.presenters.subject_column import link_to_subject
 from evaluation.cycle.plan.recording import recorder
 from evaluation.cycle.plan.relations import of
 from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
-from evaluation.cycle.plan.sheets.forms import SheetRow
+from evaluation.cycle.plan.sheets.forms import SheetRow, save_each, save_together
 from evaluation.cycle.rectification.actions.disputes import LONGEST_NOTE, accept_dispute, uphold_item
 from evaluation.cycle.rectification.actions.items import (
     finish_item,
@@ -34,7 +37,7 @@ from evaluation.cycle.rectification.actions.items import (
     return_item,
     sign_off_item,
 )
-from evaluation.cycle.rectification.models import Dispute
+from evaluation.cycle.rectification.models import Dispute, Item
 from evaluation.cycle.rectification.papers.items import DEEDS
 from evaluation.cycle.rectification.queries import FOLLOWED, items, of_earlier_years, with_disputes
 from evaluation.cycle.rectification.sheets.closing import ClosingSheet
@@ -169,23 +172,39 @@ class _Row(SheetRow):
         if self.cleaned_data.get(name) == "":
             self.add_error(name, why)
 
-    def save(self, by: Membership) -> None:
-        typed, item = self.cleaned_data, self.item
+    @property
+    def reporting(self) -> Transition[Item] | None:
+        """Return the transition that records the deputy's report, if the row has one."""
+        typed = self.cleaned_data
         if "done" in typed:
-            report_or_finish = finish_item if typed["done"] else report_progress
-            report_or_finish(item=item, text=typed["text"], by=self.recorder(by))
-            return
-        verdict, text, is_at_work = typed["verdict"], typed.get("text", ""), item.state in _AT_WORK
-        rules, is_submitted = self._rules, item.state == ItemState.HANDED_IN
-        if is_at_work and text:
-            report = report_progress if verdict in {"", _Verdict.GOES_ON} else hand_in_item
-            report(item=item, text=text, by=self.recorder(by))
-        if is_submitted and verdict == _Verdict.GOES_ON and text:
-            return_item(item=item, remarks=text, by=self._as_office(by))
-        for dispute in item.answers if rules else ():
+            return FINISH if typed["done"] else REPORT
+        if self.item.state not in _AT_WORK or not typed.get("text"):
+            return None
+        return REPORT if typed["verdict"] in {"", _Verdict.GOES_ON} else HAND_IN
+
+    @property
+    def signs_off(self) -> bool:
+        is_open = self.item.state in {*_AT_WORK, ItemState.HANDED_IN}
+        return is_open and self.cleaned_data.get("verdict") == _Verdict.SIGNED_OFF
+
+    def report(self, by: Membership) -> None:
+        text, by = self.cleaned_data["text"], self.recorder(by)
+        if self.reporting is FINISH:
+            finish_item(item=self.item, text=text, by=by)
+        else:
+            (hand_in_item if self.reporting is HAND_IN else report_progress)(item=self.item, text=text, by=by)
+
+    def respond(self, by: Membership) -> None:
+        """Send a submitted item back, and rule on the voters' answers."""
+        typed, item = self.cleaned_data, self.item
+        if item.state == ItemState.HANDED_IN and typed.get("verdict") == _Verdict.GOES_ON and typed.get("text"):
+            return_item(item=item, remarks=typed["text"], by=self._as_office(by))
+        for dispute in item.answers if self._rules else ():
             self._rule_on(dispute, by)
-        if verdict == _Verdict.SIGNED_OFF and (is_at_work or is_submitted):
-            sign_off_item(item=item, remarks=text if is_submitted else "", by=self._as_office(by))
+
+    def sign_off(self, by: Membership) -> None:
+        remarks = self.cleaned_data.get("text", "") if self.item.state == ItemState.HANDED_IN else ""
+        sign_off_item(item=self.item, remarks=remarks, by=self._as_office(by))
 
     def _rule_on(self, dispute: Dispute, by: Membership) -> None:
         typed = self.cleaned_data
@@ -229,6 +248,16 @@ class ProgressSheet(ClosingSheet):
             del self.columns["done"]
         elif all(map(_takes_a_tick, self.open_items)):
             del self.fields["verdict"], self.fields["signed_off_on"], self.fields["close"], self.columns["verdict"]
+
+    @sharing_reads()
+    def save_rows(self, rows: Sequence[_Row], by: Membership) -> None:
+        clerk = as_recorder(by)
+        for transition in (REPORT, HAND_IN, FINISH):
+            reported = {row: row.item for row in rows if row.reporting is transition}
+            save_together(transition, clerk, reported, lambda row: row.report(by))
+        save_each(rows, lambda row: row.respond(by))
+        signed = {row: row.item for row in rows if row.signs_off}
+        save_together(SIGN_OFF, clerk, signed, lambda row: row.sign_off(by))
 
     def clean_signed_off_on(self) -> date | None:
         day: date | None = self.cleaned_data["signed_off_on"]

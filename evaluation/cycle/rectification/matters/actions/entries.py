@@ -17,7 +17,7 @@ from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.matters.actions.handing import LONGEST_LINE, as_printed, title_for
 from evaluation.cycle.rectification.matters.errors import DeputyNeeded, EntriesChanged, TooLateToGiveBack
-from evaluation.cycle.rectification.matters.queries import entries_in, link_field, links_to, public_matters
+from evaluation.cycle.rectification.matters.queries import entries_in, link_field, links_to, matters_now
 from evaluation.cycle.rectification.matters.transitions import DISSOLVE, GIVE_BACK, JOIN, OPEN, SPLIT, TAKE_BACK_STEP
 from evaluation.cycle.rectification.models import Decision, Item, MatterEntry, PublicMatter
 from evaluation.cycle.result.raised.gathering import NO_SUBJECT, Raised
@@ -27,7 +27,7 @@ from evaluation.cycle.result.raised.transitions import SETTLE_RAISED
 @action(OPEN)
 def open_matter(*, plan: Plan, statements: Collection[str], by: Membership, topic: str = "") -> Logged[PublicMatter]:
     """Join these loose entries into a new matter. Raises EntriesChanged, TextTooLong."""
-    entries = _chosen(public_matters([plan.pk]).unplaced, statements)
+    entries = _chosen(matters_now(plan.pk).unplaced, statements)
     topic = as_printed(topic, LONGEST_LINE)
     matter = PublicMatter.objects.create(plan=plan, congress_id=plan.congress_id, topic=topic, title=title_for(topic))
     _link(entries, matter)

@@ -17,7 +17,7 @@ from evaluation.cycle.result.grading.from_count import corrections_for
 from evaluation.cycle.result.grading.poor_results import is_poor_result
 from evaluation.cycle.result.hooks import FACTS_TO_KEEP, OWES_PLAN
 from evaluation.cycle.result.models import Handover, Result
-from evaluation.cycle.result.queries import awaits_first_letter
+from evaluation.cycle.result.queries import awaits_first_letter, results
 from evaluation.cycle.result.raised.gathering import Raised, passed_on
 
 
@@ -82,12 +82,12 @@ def unrated_with_letter(assessments: Iterable[Assessment]) -> list[Assessment]:
     return [about for about in unrated if entries[about.pk]]
 
 
-def letters_to_hand_over(results: Iterable[Result]) -> dict[int, int]:
+def letters_to_hand_over(rated: Iterable[Result]) -> dict[int, int]:
     """Return, by the ID of its assessment, the number of the letter that each of these told results awaits.
 
     Their `handovers` should be prefetched.
     """
-    told = [result for result in results if result.notified_at]
+    told = [result for result in rated if result.notified_at]
     awaited = {result.assessment_id: 1 for result in told if awaits_first_letter(result.assessment.plan)}
     if handed := [result for result in told if result.handovers.all()]:
         entries = passed_on([result.assessment_id for result in handed])
@@ -104,12 +104,12 @@ def letters_delivered(plan: Plan) -> dict[int, int]:
     """
     if not has_step(plan, Stage.FEEDBACK) or Stage.FEEDBACK in plan.on_paper:
         return {}
-    results = Result.objects.filter(assessment__plan=plan)
+    rated = Result.objects.filter(assessment__plan=plan)
     if plan.is_review:
-        sent = set(results.filter(assessment__review_steps__step="letter").values_list("assessment", flat=True))
-        return {about: int(about in sent) for about in results.values_list("assessment", flat=True)}
+        sent = set(rated.filter(assessment__review_steps__step="letter").values_list("assessment", flat=True))
+        return {about: int(about in sent) for about in rated.values_list("assessment", flat=True)}
     goes_with_telling = not awaits_first_letter(plan)
-    counted = results.annotate(handed=Count("handovers")).values_list("assessment", "handed", "notified_at")
+    counted = rated.annotate(handed=Count("handovers")).values_list("assessment", "handed", "notified_at")
     return {about: handed or int(goes_with_telling and told is not None) for about, handed, told in counted}
 
 
@@ -139,7 +139,7 @@ def record_handover(result: Result, day: date, gave: Callable[[Told], bool] = la
     is_asked = asks_for_plan(result, letter, day)
     told = list(filter(gave, letter.told))
     handover = Handover.objects.create(result=result, day=day, told=told, asks_for_plan=is_asked)
-    stored = Result.objects.get(pk=result.pk)  # without handovers that were prefetched
+    stored = results().get(pk=result.pk)  # without handovers that were prefetched
     for facts_to_keep in FACTS_TO_KEEP.values():
         handover.facts |= facts_to_keep(stored, letter.number)
     handover.save(update_fields=["facts"])

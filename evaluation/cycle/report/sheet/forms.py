@@ -1,5 +1,6 @@
 """A row for each report: what arrived and when, and the review. One save records and decides."""
 
+from collections.abc import Sequence
 from functools import cached_property
 from typing import Any
 
@@ -15,7 +16,9 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.merging import proposed
 from documents.wordcount import count
 from evaluation.base.core.forms.scans import is_document, read_scan
-from evaluation.base.core.recording import THE_OFFICE, in_person, recording
+from evaluation.base.core.per_save import sharing_reads
+from evaluation.base.core.recording import THE_OFFICE, as_recorder, in_person, recording
+from evaluation.base.core.transitions import checked_together
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
@@ -24,7 +27,7 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.presenters.subject_column import link_to_subject
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
-from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
+from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow, save_each
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import is_demanded
 from evaluation.cycle.report import actions
@@ -215,16 +218,22 @@ class _ReportRow(SheetRow):
     def _has_passage_remarks(self) -> bool:
         return bool(self.entry.version and self.entry.version.passage_remarks.exists())
 
-    def save(self, by: Membership) -> None:
+    @property
+    def accepts(self) -> bool:
+        return self.cleaned_data.get("decision") == _ACCEPT and not self._counts_as_received
+
+    def receive(self, by: Membership) -> None:
         if self.entry.may_record:
             self._record(by)
         elif self.file:
             self._check_is_document(self.file)
             self.sheet.originals.append((self, self.file))
-        decision, remarks = self.cleaned_data.get("decision"), self.cleaned_data.get("remarks", "")
-        if decision == _ACCEPT and not self._counts_as_received:
+
+    def review(self, by: Membership) -> None:
+        remarks = self.cleaned_data.get("remarks", "")
+        if self.accepts:
             actions.accept_report(report=self.item, remarks=remarks, by=self._reviewer(by))
-        elif decision == _RETURN:
+        elif self.cleaned_data.get("decision") == _RETURN:
             actions.return_report(report=self.item, remarks=remarks, by=self._reviewer(by))
 
     def _record(self, by: Membership) -> None:
@@ -319,6 +328,14 @@ class ReportSheet(Sheet):
     @property
     def unused_files(self) -> list[ReportFile]:
         return [file for file in self.dropped.files if file not in self._chosen]
+
+    @sharing_reads()
+    def save_rows(self, rows: Sequence[_ReportRow], by: Membership) -> None:
+        with checked_together(SUBMIT, as_recorder(by), (row.item for row in rows if row.entry.may_record)):
+            save_each(rows, lambda row: row.receive(by))
+        reviewer = as_recorder(by) if "day" in self.fields else by
+        with checked_together(ACCEPT, reviewer, (row.item for row in rows if row.accepts)):
+            save_each(rows, lambda row: row.review(by))
 
     def finish(self, by: Membership) -> None:
         """Files are written last, so that a sheet that is refused leaves none behind."""

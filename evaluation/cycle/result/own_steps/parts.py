@@ -7,6 +7,7 @@ from datetime import date
 from django.db.models import OuterRef, QuerySet, Subquery
 from django.utils import timezone
 
+from evaluation.base.core.per_save import once_per_save
 from evaluation.base.roster.models import DeputyGroup
 from evaluation.base.roster.office import staff_office_of
 from evaluation.cycle.meeting.models import AgendaItem
@@ -56,14 +57,15 @@ def open_parts(step: OwnStep) -> list[Part]:
 
 def is_concerned(step: OwnStep, about: Concerned) -> bool:
     """Return whether the step concerns this deputy or group now; for None, whether it concerns the office."""
-    return about in _concerned(step, about if isinstance(about, Assessment) else None)
+    return about in _concerned(step)
 
 
-def _concerned(step: OwnStep, only: Assessment | None = None) -> dict[Concerned, list[Assessment]]:
+@once_per_save
+def _concerned(step: OwnStep) -> dict[Concerned, list[Assessment]]:
     """Return those whom the step concerns, each with the deputies from whose days their last day is counted."""
     if step.concerns == Concerns.OFFICE and counted_deadline(step) is None:
         return {None: []}
-    deputies = list(_taking_part(step).filter(pk=only.pk) if only else _taking_part(step))
+    deputies = list(_taking_part(step))
     if step.is_per_deputy:
         return {
             about: [about] for about in (with_poor_result(deputies) if step.concerns == Concerns.POOR else deputies)

@@ -1,5 +1,6 @@
 """The sheet on which the office records an own step."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
@@ -10,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.base.core.forms.scans import ScansField
 from evaluation.base.core.models import Scan
 from evaluation.base.core.recording import recording
+from evaluation.base.core.transitions import checked_together
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.models import Assessment, OwnStep
@@ -77,6 +79,10 @@ class StepSheet(Sheet):
         outcome: Any = self.columns["outcome"]
         outcome.choices = [(each, each) for each in self.step.outcomes]
         del self.columns["done" if self.step.outcomes else "outcome"]
+
+    def save_rows(self, rows: Sequence[Any], by: Membership) -> None:
+        with checked_together(RECORD_STEP, by, [self.step], repeatedly=True):
+            super().save_rows(rows, by)
 
     def key_of(self, item: Part) -> object:
         return item.about.pk if item.about else 0

@@ -4,15 +4,21 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import replace
 
+from evaluation.base.core.transitions import checked_together
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.opinion.actions.arranging import Placing
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import built_on, handler, released
+from evaluation.cycle.opinion.transitions import ARRANGE, RELEASE
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.result.models import Handover
 from evaluation.cycle.result.raised.gathering import Origin, RaisedState
 from evaluation.cycle.result.raised.grouping import regrouping
 from evaluation.cycle.result.raised.settling import Settlement, arrange, placing_of, release, settle
+
+
+def _deputies(subjects: Iterable[Assessment | Plan]) -> list[Assessment]:
+    return [about for about in subjects if isinstance(about, Assessment)]
 
 
 class Batch:
@@ -48,10 +54,12 @@ class Batch:
         self._passed_on.update(opinion.pk for opinion in opinions if opinion.topic_id is None)
 
     def write(self) -> None:
-        for about, placed in self._placed.items():
-            arrange(about, [replace(placing, opinions=numbers) for placing, numbers in placed.items()], self.by)
-        for about, opinions in self._to_release.items():
-            release(about, opinions, self.by)
+        with checked_together(ARRANGE, self.by, _deputies(self._placed)):
+            for about, placed in self._placed.items():
+                arrange(about, [replace(placing, opinions=numbers) for placing, numbers in placed.items()], self.by)
+        with checked_together(RELEASE, self.by, _deputies(self._to_release)):
+            for about, opinions in self._to_release.items():
+                release(about, opinions, self.by)
         self._group()
 
     def _group(self) -> None:

@@ -13,6 +13,8 @@ from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField
+from evaluation.base.core.per_save import sharing_reads
+from evaluation.base.core.transitions import checked_together
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
@@ -240,10 +242,11 @@ class OpinionSheet(Sheet):
     def is_partial(self) -> bool:
         return len(self.shown) < len(self.stored)
 
+    @sharing_reads()
     def save_rows(self, rows: Sequence[OpinionSheetRow], by: Membership) -> None:
         """Write new opinions, their natures, releases and topics for all rows of a deputy at once."""
         self._add_opinions(rows, by)
-        super().save_rows([row for row in rows if not row.errors], by)
+        super().save_rows(rows, by)
         if not self.faulty_rows:
             self.batch.write()
 
@@ -252,11 +255,12 @@ class OpinionSheet(Sheet):
         for row in rows:
             for about in (row.cleaned_data["about"].assessments or [None]) if row.heard else ():
                 by_subject[about].append(row)
-        for about, own in by_subject.items():
-            with faults_shown_at(*own):
-                added = iter(self._write(about, [heard for row in own for heard in row.heard], by))
-                for row in own:
-                    row.added[about] = list(islice(added, len(row.heard)))
+        with checked_together(ADD, by, filter(None, by_subject)):
+            for about, own in by_subject.items():
+                with faults_shown_at(*own):
+                    added = iter(self._write(about, [heard for row in own for heard in row.heard], by))
+                    for row in own:
+                        row.added[about] = list(islice(added, len(row.heard)))
 
     def _write(self, about: Assessment | None, said: Sequence[Heard], by: Membership) -> list[Opinion]:
         if about:

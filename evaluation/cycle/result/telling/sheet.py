@@ -1,5 +1,6 @@
 """A row for each deputy whose result is to be told or acknowledged, or whose letter of a review is to go out."""
 
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
@@ -15,7 +16,8 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.merging import proposed
 from evaluation.base.core.forms.doubts import question
-from evaluation.base.core.recording import THE_OFFICE, Owner, recording
+from evaluation.base.core.per_save import sharing_reads
+from evaluation.base.core.recording import THE_OFFICE, Owner, as_recorder
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
@@ -26,7 +28,7 @@ from evaluation.cycle.plan.queries import acting_reviewers, own_part, rules_of, 
 from evaluation.cycle.plan.recognition.dates import FROM_FEEDBACK
 from evaluation.cycle.plan.relations import interested
 from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
-from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
+from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow, save_each, save_together
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.result import actions
@@ -70,7 +72,7 @@ def _awaited(plan: Plan, by: Membership) -> list[_Awaited]:
     deliveries = DELIVERIES.get(plan.process)
     undelivered = deliveries.awaited(plan, by) if deliveries else set()
     asks_reply = rules_of(plan).objections and has_step(plan, Stage.FEEDBACK)
-    replies = ACKNOWLEDGE.open_to(recording(by, on=timezone.localdate())).filter(assessment__plan=plan)
+    replies = ACKNOWLEDGE.open_to(as_recorder(by)).filter(assessment__plan=plan)
     replies = replies.prefetch_related("objections", "handovers") if asks_reply else replies.none()
     unacknowledged = {result.pk for result in replies if not is_final(result, result.assessment)}
     letters = letters_to_hand_over(HAND_OVER.open_to(by).filter(assessment__plan=plan).prefetch_related("handovers"))
@@ -165,23 +167,45 @@ class _Row(SheetRow):
         was_shown = self.add_prefix("reply") in self.data and not self.item.is_untold
         return super().is_filled or (was_shown and self.data.get("reply") == _AGREES)
 
-    def save(self, by: Membership) -> None:
-        typed, result = self.cleaned_data, self.item.result
-        is_told = typed.get("told") and not self.sheet.only_prints
-        if is_told and self.item.is_untold:
-            teller = self.recorder(by, owner=self.sheet.teller) if self.sheet.is_recorded else by
-            actions.feed_back(result=result, text=typed["text"], by=teller)
-        elif "text" in typed and typed["text"].split() != result.feedback_text.split():
-            actions.write_letter(result=result, text=typed["text"], by=by)
-        if is_told and self.item.is_corrected and self.item.letter != 1:  # a first letter has the corrected figures
-            give_corrected_result(result=result, day=typed.get("day"), by=by)
-        if is_told and self.item.letter:
-            hand_over_letter(result=result, day=typed.get("day"), by=by)
-        if is_told and self.item.is_undelivered:
-            day = typed.get("day") or timezone.localdate()
-            DELIVERIES[self.sheet.plan.process].record(result.assessment, day, by)
-        if typed.get("reply") == _AGREES and not self.sheet.only_prints and (is_told or not self.item.is_untold):
-            actions.acknowledge_result(result=result, by=self.recorder(by))
+    @property
+    def is_told(self) -> bool:
+        return bool(self.cleaned_data.get("told")) and not self.sheet.only_prints
+
+    @property
+    def is_first_told(self) -> bool:
+        return self.is_told and self.item.is_untold
+
+    @property
+    def changes_text(self) -> bool:
+        """Return whether the written evaluation is saved by itself, and not with the telling."""
+        typed = self.cleaned_data
+        is_changed = "text" in typed and typed["text"].split() != self.item.result.feedback_text.split()
+        return is_changed and not self.is_first_told
+
+    @property
+    def agrees(self) -> bool:
+        knows = self.is_told or not self.item.is_untold
+        return knows and self.cleaned_data.get("reply") == _AGREES and not self.sheet.only_prints
+
+    def tell(self, by: Membership) -> None:
+        teller = self.recorder(by, owner=self.sheet.teller) if self.sheet.is_recorded else by
+        actions.feed_back(result=self.item.result, text=self.cleaned_data["text"], by=teller)
+
+    def write(self, by: Membership) -> None:
+        actions.write_letter(result=self.item.result, text=self.cleaned_data["text"], by=by)
+
+    def give_corrected(self, by: Membership) -> None:
+        give_corrected_result(result=self.item.result, day=self.cleaned_data.get("day"), by=by)
+
+    def hand_over(self, by: Membership) -> None:
+        hand_over_letter(result=self.item.result, day=self.cleaned_data.get("day"), by=by)
+
+    def deliver(self, by: Membership) -> None:
+        day = self.cleaned_data.get("day") or timezone.localdate()
+        DELIVERIES[self.sheet.plan.process].record(self.item.result.assessment, day, by)
+
+    def acknowledge(self, by: Membership) -> None:
+        actions.acknowledge_result(result=self.item.result, by=self.recorder(by))
 
 
 class TellingSheet(Sheet):
@@ -275,6 +299,23 @@ class TellingSheet(Sheet):
         return [
             about.subject.name for about in told.filter(items__due_on__isnull=False, items__came_from=None).distinct()
         ]
+
+    @sharing_reads()
+    def save_rows(self, rows: Sequence[_Row], by: Membership) -> None:
+        def results_of(chosen: Iterable[_Row]) -> dict[_Row, Result]:
+            return {row: row.item.result for row in chosen}
+
+        teller, told = as_recorder(by) if self.is_recorded else by, [row for row in rows if row.is_told]
+        untold = results_of(row for row in rows if row.is_first_told)
+        save_together(FEED_BACK, teller, untold, lambda row: row.tell(by))
+        save_together(WRITE_LETTER, by, results_of(row for row in rows if row.changes_text), lambda row: row.write(by))
+        # a first letter has the corrected figures
+        corrected = results_of(row for row in told if row.item.is_corrected and row.item.letter != 1)
+        save_together(GIVE_CORRECTED, by, corrected, lambda row: row.give_corrected(by))
+        save_together(HAND_OVER, by, results_of(row for row in told if row.item.letter), lambda row: row.hand_over(by))
+        save_each((row for row in told if row.item.is_undelivered), lambda row: row.deliver(by))
+        agreeing = results_of(row for row in rows if row.agrees)
+        save_together(ACKNOWLEDGE, as_recorder(by), agreeing, lambda row: row.acknowledge(by))
 
     def clean_day(self) -> Any:
         """Letters are printed before the talk, so their day may be to come."""

@@ -112,6 +112,7 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "evaluation.cycle.review.middleware.SubjectWords",
     "config.web.middleware.Refusals",
+    "config.web.file_arrivals.middleware",
     "config.web.sendings.Sendings",
     "evaluation.base.core.pages.per_page.middleware",
 ]

@@ -161,6 +161,51 @@
     }, busy ? 30000 : 4000);
   });
 
+  // A save, a page or a file that takes long says so, until the page is left or the file arrives.
+  // Only a new cookie tells of the file (config/web/file_arrivals.py).
+  const working = document.querySelector("script[data-working]");
+  if (working) {
+    const SILENT_MS = 1500;
+    const LONGEST_MS = 180000;
+    const note = document.createElement("div");
+    note.setAttribute("aria-live", "polite"); // a screen reader follows only a region that was there before its words
+    note.className = "no-print";
+    document.body.append(note);
+    const lastFile = () => (document.cookie.match(/\bfile_arrived=(\w+)/) || [])[1];
+    let watch = 0;
+    const stopWaiting = () => {
+      clearInterval(watch);
+      note.textContent = "";
+    };
+    const startWaiting = () => {
+      const [began, before] = [Date.now(), lastFile()];
+      stopWaiting();
+      watch = setInterval(() => {
+        const waited = Date.now() - began;
+        if (lastFile() !== before || waited > LONGEST_MS) stopWaiting();
+        else if (waited >= SILENT_MS && !note.firstChild) {
+          const words = { className: "notice warning pinned", textContent: working.dataset.working };
+          note.append(Object.assign(document.createElement("p"), words));
+        }
+      }, 250);
+    };
+    // on the window, so that every other script has had its say
+    addEventListener("submit", (event) => {
+      const goesElsewhere = event.target.getAttribute("target") || (event.submitter && event.submitter.formTarget);
+      if (!event.defaultPrevented && !goesElsewhere && event.target.method !== "dialog") startWaiting();
+    });
+    addEventListener("click", (event) => {
+      const link = event.target.closest("a[href]");
+      if (!link || event.defaultPrevented || event.button || link.target) return;
+      if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+      const isWithinPage = link.href.includes("#") && link.pathname + link.search === location.pathname + location.search;
+      if (link.protocol === location.protocol && link.host === location.host && !isWithinPage) startWaiting();
+    });
+    addEventListener("pagehide", stopWaiting); // Back may bring this page again as it is
+    addEventListener("input", stopWaiting); // whoever types on has stopped the loading
+    addEventListener("keydown", (event) => { if (event.key === "Escape") stopWaiting(); });
+  }
+
   // while a form is on its way nothing else may load the page anew: the answer may be shown only once
   for (const step of ["htmx:beforeRequest", "htmx:beforeOnLoad"]) {
     document.addEventListener(step, (event) => {

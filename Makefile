@@ -203,7 +203,7 @@ windows: packages  # the same, for the installer and the zip under Wine alone
 	$(PY) -m tests.packages.run windows
 
 BENCHES ?= term casting hall scores evening slips papers pack deployment buttons idle first_start tables suggestion_import archive mishaps \
-  sheets returns year_size duty points suggestions stations pages daily_copy
+  sheets saves returns year_size duty points suggestions stations pages daily_copy
 bench: setup  # all of them, even after one that is over its budget; wants PostgreSQL and wrk
 	@over=; for name in $(BENCHES); do \
 	  echo "== python -m tests.bench.$$name"; $(PY) -m tests.bench.$$name || over="$$over $$name"; \

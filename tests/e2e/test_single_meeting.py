@@ -106,5 +106,5 @@ def test_a_meeting_by_phone_from_its_opening_to_the_wall(desk, people, signed_in
     confirm("结束投票")
     confirm("确认计票结果")
     clerk.presses("全部放在一张表").sees("发出测评票29张，收回29张")
-    assert effort.taken()[1] == 15  # at most 15
+    assert effort.taken()[1] == 16  # one of them ends the questions, which are a line of the chair's script
     expect(desk().opens(f"/wall/{meeting.code}/").page.locator("#scene tbody tr")).to_have_count(len(NAMES))

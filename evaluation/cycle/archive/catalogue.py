@@ -1,6 +1,6 @@
 """Lists every paper that can be made for a plan: those that the apps have registered, and the archive's own."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -136,16 +136,21 @@ def _issuing_notice_facts(plan: Plan, notice: Entry) -> Paper:
     return replace(facts, attached_apart=True) if has_final and isinstance(facts, IssuingNotice) else facts
 
 
-def of_deputy(assessment: Assessment, *, going_out_on: date | None = None) -> Iterator[Entry]:
-    """Yield the papers that can be made now about one deputy. `going_out_on` dates a letter not yet delivered."""
+def of_deputy(
+    assessment: Assessment, *, going_out_on: date | None = None, only: Collection[str] = ()
+) -> Iterator[Entry]:
+    """Yield the papers that can be made now about one deputy.
+
+    `going_out_on` dates a letter not yet delivered. `only`: the kinds that are wanted.
+    """
     if assessment.participation in {Participation.ACTIVE, Participation.ELSEWHERE}:
-        offers = deputy_papers.papers(assessment)
+        offers = deputy_papers.papers(assessment, kinds=only)
     elif assessment.participation == Participation.DEFERRED and not _is_missing_from_tally(assessment):
         offers = chain(deferred_papers.papers(assessment), departed_papers.papers(assessment))
     else:
         offers = departed_papers.papers(assessment)
     name = assessment.subject.name
-    for kind, make, suffix in offers:
+    for kind, make, suffix in (offer for offer in offers if not only or offer.kind in only):
         dated = partial(as_delivered, assessment, make, going_out_on) if kind in DELIVERED else make
         yield _with_office_wording(
             assessment.plan, Entry(f"{kind}-{assessment.code}{suffix}", kind, name, dated, assessment=assessment)
@@ -180,14 +185,14 @@ def find(plan: Plan, key: str) -> Entry | None:
 
     A key contains the code of its deputy or meeting, so the other deputies and meetings are not searched.
     """
-    code = key.split("-")[1] if "-" in key else ""
-    return next((entry for entry in _entries_about(plan, code) if entry.key == key), None)
+    kind, code, *_suffix = f"{key}-".split("-")
+    return next((entry for entry in _entries_about(plan, kind, code) if entry.key == key), None)
 
 
-def _entries_about(plan: Plan, code: str) -> Iterator[Entry]:
+def _entries_about(plan: Plan, kind: str, code: str) -> Iterator[Entry]:
     if code:
         for assessment in deputies_of(plan).filter(code=code):
-            yield from of_deputy(assessment)
+            yield from of_deputy(assessment, only=[kind])
         for meeting in meetings_of(plan).filter(code=code):
             yield from of_meeting(meeting)
     yield from of_plan(plan)

@@ -20,7 +20,7 @@ def opinions(assessment: Assessment) -> Iterator[Offer]:
     yield Offer("opinion_form", partial(opinion_form, assessment))
 
 
-@deputy_papers.register(order=22, stage=Stage.OPINIONS)
+@deputy_papers.register(order=22, stage=Stage.OPINIONS, kinds={"visit_record"})
 @departed_papers.register(order=22, stage=Stage.OPINIONS)
 def collected(assessment: Assessment) -> Iterator[Offer]:
     """What was released counts in the year's report, also once the deputy has left the list."""

@@ -5,11 +5,12 @@ from collections.abc import Callable, Iterable
 from datetime import date
 from functools import partial
 from itertools import chain
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from documents.facts import ForumRecord, OpinionForm, SpeechRow, VisitRecord
 from documents.speaking import in_chinese
 from evaluation.base.core.free_text.personal_details import without_numbers
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import in_plans, released, released_about
@@ -52,15 +53,17 @@ def usual_topics_of(opinions: Iterable[Opinion]) -> tuple[str, ...]:
 
 def opinion_form(assessment: Assessment) -> OpinionForm:
     """征求意见表: a blank form to carry along on visits."""
-    plan = assessment.plan
-    return OpinionForm(
-        round=round_of(plan),
-        made_on=None,
-        **about(assessment),
-        items=tuple(plan.content_items.values_list("text", flat=True)),
-        return_by=due_on(plan, Stage.OPINIONS),
-        return_to=reviewer_words(plan, rules_of(plan)),
-    )
+    return OpinionForm(made_on=None, **about(assessment), **_on_every_form(assessment.plan))
+
+
+@once_per_page
+def _on_every_form(plan: Plan) -> dict[str, Any]:
+    return {
+        "round": round_of(plan),
+        "items": tuple(plan.content_items.values_list("text", flat=True)),
+        "return_by": due_on(plan, Stage.OPINIONS),
+        "return_to": reviewer_words(plan, rules_of(plan)),
+    }
 
 
 def _who_heard(opinions: list[Opinion]) -> str:

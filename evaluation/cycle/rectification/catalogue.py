@@ -41,7 +41,7 @@ def letters_to_units(plan: Plan) -> Iterator[Entry]:
     return letters_about(plan, standing_rows(plan))
 
 
-@deputy_papers.register(order=40, stage=Stage.RECTIFICATION)
+@deputy_papers.register(order=40, stage=Stage.RECTIFICATION, kinds={"rectify_notice", "rectify_plan", "rectify_report"})
 def rectification(assessment: Assessment) -> Iterator[Offer]:
     """The deputy's two papers exist only once the deputy has set a measure, or reported on one."""
     days = paper_days(assessment)

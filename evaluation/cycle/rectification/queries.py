@@ -171,7 +171,7 @@ def closing_of(assessment: Assessment) -> ListClosing | None:
 
 def measures_due_on(assessment: Assessment, day: date | None = None) -> date | None:
     """The deadline for planning measures, now or as a paper of that day has it; None if the plan has no such stage."""
-    result = Result.objects.filter(assessment=assessment).select_related("tally").first()
+    result = Result.objects.filter(assessment=assessment).select_related("tally", "assessment__plan").first()
     if result:
         since = time_to_plan_from(result, day, on=day)
     else:

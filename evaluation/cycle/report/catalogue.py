@@ -10,7 +10,7 @@ from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.report.papers import duty_report, version_of_record
 
 
-@deputy_papers.register(order=10)
+@deputy_papers.register(order=10, kinds={"duty_report"})
 def accepted_report(assessment: Assessment) -> Iterator[Offer]:
     report = DutyReport.objects.filter(assessment=assessment).select_related("accepted").first()
     if report is None:

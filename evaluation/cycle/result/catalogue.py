@@ -92,14 +92,14 @@ def tables_of_own_steps(plan: Plan) -> Iterator[Entry]:
         yield Entry(step.paper_key, "step_table", step.name, partial(step_table, step))
 
 
-@deputy_papers.register(order=21, stage=Stage.OPINIONS)
+@deputy_papers.register(order=21, stage=Stage.OPINIONS, kinds={"opinion_summary"})
 @departed_papers.register(order=21, stage=Stage.OPINIONS)
 def summary_of_opinions(assessment: Assessment) -> Iterator[Offer]:
     if has_worded_opinion(assessment):
         yield Offer("opinion_summary", partial(opinion_summary, assessment))
 
 
-@deputy_papers.register(order=30, stage=Stage.FEEDBACK)
+@deputy_papers.register(order=30, stage=Stage.FEEDBACK, kinds={"feedback_letter", "cover_letter", "objection_answer"})
 def feedback(assessment: Assessment) -> Iterator[Offer]:
     answered = Count("objections", filter=Q(objections__answered_at__isnull=False))
     result = Result.objects.filter(assessment=assessment).annotate(answered=answered).order_by("pk").first()

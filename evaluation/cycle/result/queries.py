@@ -291,6 +291,14 @@ def way_of_counting(result: Result) -> str:
     return result.tally.way if result.tally.times_typed else from_sheet
 
 
+@once_per_page
+def _moved_in(codes: frozenset[str]) -> tuple[dict[str, int], set[str]]:
+    """Return the moved ballots of each of these polls that has some, and which of those polls are run-offs."""
+    moved = dict(Poll.objects.filter(code__in=codes, paper_moved__gt=0).values_list("code", "paper_moved"))
+    run_offs = Meeting.objects.filter(poll_code__in=moved, run_off_seats__gt=0)
+    return moved, set(run_offs.values_list("poll_code", flat=True))
+
+
 def paper_moved(results: Collection[Result]) -> dict[int, int]:
     """By assessment: the paper ballots that scrutineers cast with unused slips, which `by_phone` includes."""
     codes = {
@@ -298,9 +306,7 @@ def paper_moved(results: Collection[Result]) -> dict[int, int]:
         for result in results
         if result.by_phone
     }
-    polls = Poll.objects.filter(code__in={code for own in codes.values() for code in own}, paper_moved__gt=0)
-    moved = dict(polls.values_list("code", "paper_moved"))
-    run_offs = set(Meeting.objects.filter(poll_code__in=moved, run_off_seats__gt=0).values_list("poll_code", flat=True))
+    moved, run_offs = _moved_in(frozenset(code for own in codes.values() for code in own))
     return {
         result.assessment_id: sum(
             moved.get(code, 0)

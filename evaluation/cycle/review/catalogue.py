@@ -11,7 +11,7 @@ from evaluation.cycle.review.papers import investigation_report, rating_rounds
 from evaluation.cycle.review.states import Step
 
 
-@deputy_papers.register(order=5, stage=Stage.INVESTIGATION)
+@deputy_papers.register(order=5, stage=Stage.INVESTIGATION, kinds={"investigation_report"})
 def investigation(assessment: Assessment) -> Iterator[Offer]:
     for recorded in assessment.review_steps.filter(step=Step.INVESTIGATION):
         yield Offer("investigation_report", partial(investigation_report, recorded))

@@ -235,17 +235,17 @@ def _authors(plan: Plan, sent: UpwardReport | None) -> Callable[[Paper], str]:
         calls_it = paper.kind in {*SENT_AHEAD, "reply_slip"}
         issuer = ("" if calls_it else presidiums.get(paper.meeting_code)) or shared.issuer
         of_report = paper.final.key == "sheet-upward" if paper.final else stem_of(paper) in sheets
-        return reporter if of_report else _signing_group(paper, rules) or by_kind.get(paper.kind, issuer)
+        return reporter if of_report else _signing_group(paper, plan, rules) or by_kind.get(paper.kind, issuer)
 
     return author_of
 
 
-def _signing_group(paper: Paper, rules: Rules) -> str:
+def _signing_group(paper: Paper, plan: Plan, rules: Rules) -> str:
     """Return the group whose name stands under a feedback letter, as its file has it; else nothing."""
     about = paper.assessment
     if paper.kind != "feedback_letter" or about is None or paper.final_id or paper.uploaded:
         return ""
-    group = holding_group(about.plan, rules, about.group)
+    group = holding_group(plan if about.plan_id == plan.pk else about.plan, rules, about.group)
     return group if group and group in lines_of_draft(content_of(paper)) else ""
 
 

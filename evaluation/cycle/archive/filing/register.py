@@ -30,7 +30,7 @@ def filed_papers(plan: Plan, **which: object) -> list[Paper]:
     """Of several makings of one paper, the latest comes last."""
     papers = Paper.objects.filter(plan=plan, **which)
     papers = papers.select_related("assessment__mandate__deputy", "letter__number", "made_by__user", "final")
-    papers = papers.defer("final__draft_lines", "final__comparison")
+    papers = papers.select_related("assessment__group").defer("final__draft_lines", "final__comparison")
     if plan.state != PlanState.FINISHED:
         return list(papers)
     with transaction.atomic():

@@ -33,7 +33,7 @@ def entries_of(meeting: Meeting) -> Iterator[Entry]:
     yield from (kinds[kind] for kind in FOR_THE_HALL if kind in kinds)
     for agenda_item in agenda_of(meeting):
         assessment = deputies_of(meeting.plan).get(pk=agenda_item.assessment_id)
-        yield from (entry for entry in of_deputy(assessment) if entry.kind == "duty_report")
+        yield from of_deputy(assessment, only=["duty_report"])
 
 
 def kit_of(meeting: Meeting, progress: Progress) -> tuple[bytes, list[Draft]]:

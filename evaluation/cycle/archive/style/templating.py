@@ -13,6 +13,7 @@ from documents.templates.finished import Doubt, doubt_of, has_few_placeholders
 from documents.templates.required import find_missing
 from documents.templates.sandboxed import open_template
 from documents.vocabulary import DEPUTY
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Congress
 from evaluation.cycle.archive.errors import NAMES_DEPUTIES, FinishedPaper, TakesNoTemplate
@@ -46,9 +47,7 @@ def render_own(congress: Congress, paper: Paper) -> bytes:
 
     A stored template that is a finished paper is passed over; the pages say so.
     """
-    kind, style = kind_of(paper), style_of(congress)
-    own = OwnTemplate.objects.filter(congress=congress, kind=kind, given_up_at=None)
-    last = own.order_by("pk").values_list("pk", "uploaded_at").last()
+    style, last = style_of(congress), _standing(congress.pk).get(kind_of(paper))
     if last is None or paper.subjects != DEPUTY:  # an office words its templates for deputies
         return render(paper, style=style)
     template, text = _compiled(*last)
@@ -60,6 +59,13 @@ def render_own(congress: Congress, paper: Paper) -> bytes:
     if isinstance(paper, FeedbackLetter) and DAYS_TO_OBJECT not in template.used:
         paper = paper.with_rule_as_last_day()
     return render(paper, template, style=style)
+
+
+@once_per_page
+def _standing(congress: int) -> dict[str, tuple[int, datetime]]:
+    """Return the number and the time of upload of each template that stands, by its kind."""
+    own = OwnTemplate.objects.filter(congress=congress, given_up_at=None).order_by("pk")
+    return {kind: (number, at) for kind, number, at in own.values_list("kind", "pk", "uploaded_at")}
 
 
 def _is_for_one_grade(paper: Paper, template: Template) -> bool:

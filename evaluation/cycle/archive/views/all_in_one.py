@@ -98,8 +98,9 @@ def _can_be_joined(plan: Plan, kind: str, handed: list[tuple[Record, list[Draft]
 def _entries(by: Membership, plan: Plan, kind: str, codes: list[str], days: dict[str, date | None]) -> Iterator[Entry]:
     deputies = deputies_of(plan)
     for assessment in deputies.filter(code__in=codes) if codes else deputies:
-        for entry in of_deputy(assessment, going_out_on=days.get(f"day-{assessment.code}") or days.get("day")):
-            if entry.kind == kind and may_read(by, plan, entry):
+        day = days.get(f"day-{assessment.code}") or days.get("day")
+        for entry in of_deputy(assessment, going_out_on=day, only=[kind]):
+            if may_read(by, plan, entry):
                 yield entry
 
 

@@ -51,10 +51,15 @@ def turns_at(meeting: Meeting) -> Turns:
     return _turns(meeting, done_steps(meeting), respelling(meeting))
 
 
+@once_per_page
+def _excused(meeting: Meeting) -> list[Attendee]:
+    return list(meeting.attendees.filter(presence=Presence.LEAVE))
+
+
 def _turns(
     meeting: Meeting, done: Mapping[str, StepDone], respell: Callable[[str], str], only: Assessment | None = None
 ) -> Turns:
-    excused = list(meeting.attendees.filter(presence=Presence.LEAVE))
+    excused = _excused(meeting)
     never_came = [person for person in excused if person.signed_in_at is None]
     spoke, written, silent, listed, skipped, gone = [], [], [], [], [], []
     agenda = AgendaItem.with_left.filter(meeting=meeting)

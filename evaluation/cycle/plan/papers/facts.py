@@ -42,7 +42,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
     `about`: the deputies of a paper that is not about all. `voter_group`: that of the meeting which it is about.
     """
     rules = rules_of(plan)
-    listed = set(plan.assessments.order_by().values_list("mandate__level", "participation", "group").distinct())
+    listed = _listed(plan)
     reporting = {level for level, participation, _group in listed if participation == Participation.ACTIVE}
     is_known = bool(reporting) and reporting <= set(rules.reporting_level)
     levels = [level_word(level, plan) for level in rules.reporting_level if level in reporting or not is_known]
@@ -82,6 +82,12 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
         meeting_name=_meeting_name(plan, rules),
         channels="、".join(CHANNEL_WORDS[channel] for channel in rules.channels) or CHANNEL_WORDS["visit"],
     )
+
+
+@once_per_page
+def _listed(plan: Plan) -> set[tuple[str | None, str, int | None]]:
+    """Return the levels, participations and groups that occur in the plan."""
+    return set(plan.assessments.order_by().values_list("mandate__level", "participation", "group").distinct())
 
 
 def at_meeting(shared: Round, plan: Plan, title: str, group: DeputyGroup | None = None) -> Round:

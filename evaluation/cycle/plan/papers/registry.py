@@ -3,7 +3,7 @@
 A source is a function that yields the papers that can be made now. Lists show sources by rising `order`.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass
 from math import inf
 from operator import attrgetter
@@ -74,6 +74,7 @@ class PaperSource[Row, Yielded]:
     papers: Callable[[Row], Iterable[Yielded]]
     order: int
     stage: str
+    kinds: Collection[str]
 
 
 class Sources[Row, Yielded]:
@@ -83,25 +84,29 @@ class Sources[Row, Yielded]:
         self._registry = registry
 
     def register(
-        self, *, order: int, stage: str = ""
+        self, *, order: int, stage: str = "", kinds: Collection[str] = ()
     ) -> Callable[[Callable[[Row], Iterable[Yielded]]], Callable[[Row], Iterable[Yielded]]]:
-        """`stage`: the source is asked only about plans that have a step of it."""
+        """`stage`: the source is asked only about plans that have a step of it.
+
+        `kinds`: all that it may yield. It is then not asked when another kind is looked for.
+        """
 
         def add(source: Callable[[Row], Iterable[Yielded]]) -> Callable[[Row], Iterable[Yielded]]:
-            self._registry[dotted_path(source)] = PaperSource(source, order, stage)
+            self._registry[dotted_path(source)] = PaperSource(source, order, stage, kinds)
             return source
 
         return add
 
-    def papers(self, row: Row, *, before: float = inf) -> Iterator[Yielded]:
-        """`before`: ask only the sources with a lower order."""
+    def papers(self, row: Row, *, before: float = inf, kinds: Collection[str] = ()) -> Iterator[Yielded]:
+        """`before`: ask only the sources with a lower order. `kinds`: only those that may yield one of these."""
         plan = row if isinstance(row, Plan) else cast("Assessment", row).plan
         sources = sorted(
             (source for source in self._registry.values() if source.order < before), key=attrgetter("order")
         )
         stages = {step.stage for step in steps_of(plan)} if any(source.stage for source in sources) else set()
         for source in sources:
-            if not source.stage or source.stage in stages:
+            may_yield = not (kinds and source.kinds) or any(kind in source.kinds for kind in kinds)
+            if may_yield and (not source.stage or source.stage in stages):
                 yield from source.papers(row)
 
 

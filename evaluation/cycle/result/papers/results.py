@@ -28,6 +28,7 @@ from documents.statements.feedback import consequences, with_wordings
 from documents.statements.parts import in_a_row
 from documents.statements.result import votes_words
 from documents.vocabulary import reword
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.recording import recordings_of
 from evaluation.base.core.texts import bare
 from evaluation.cycle.meeting import steps
@@ -48,7 +49,7 @@ from evaluation.cycle.meeting.count.recorded_words import (
     way_words,
 )
 from evaluation.cycle.meeting.count.standings import standing_of
-from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.models import Meeting, RecordedTally
 from evaluation.cycle.meeting.papers.count import leftover_words, printing_words, reprint_words
 from evaluation.cycle.meeting.papers.script import standing_votes
 from evaluation.cycle.meeting.presenters.officers import signers
@@ -366,11 +367,19 @@ def _as_if_told(result: Result, day: date | None) -> Result:
     return result
 
 
+@once_per_page
+def _shared_tally(number: int) -> RecordedTally:
+    """Return the tally with its meeting and plan. All letters of that meeting name them."""
+    return RecordedTally.objects.select_related("meeting__plan__congress").get(pk=number)
+
+
 def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: int = 1) -> FeedbackLetter:
     """反馈意见书: the result, and all that was passed on until it was handed over. A further letter gives the rest.
 
     `to_tell_on`: of a letter that has not gone out, the letter as it will read once that day is entered.
     """
+    if result.tally_id:
+        result.tally = _shared_tally(result.tally_id)
     result = _as_if_told(result, to_tell_on)
     assessment = result.assessment
     meeting, notified = meeting_of(assessment), notified_on(result)

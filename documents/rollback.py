@@ -19,9 +19,14 @@ class NotesNewFiles(Storage):
 
     def save(self, *given: Any, **named: Any) -> str:
         name = super().save(*given, **named)
-        if (written := _written.get()) is not None:
-            written.append((self, name))
+        delete_on_rollback(self, name)
         return name
+
+
+def delete_on_rollback(storage: Storage, name: str) -> None:
+    """Let the innermost `atomic_with_files` take this file with it, even if it was stored before that began."""
+    if (written := _written.get()) is not None:
+        written.append((storage, name))
 
 
 @contextmanager

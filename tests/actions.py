@@ -8,17 +8,11 @@ from importlib import import_module
 # These take `by=` too, but only other actions call them, after their own checks.
 STEPS = {
     "expect_again",
-    "file_rectification",
-    "file_second_report",
-    "file_step_table",
     "follow_agenda",
     "mark_attendance",
     "renew_vote",
     "seat_newcomer",
     "store_paper",
-    "supplement_own_step",
-    "supplement_rectification",
-    "supplement_second_report",
     "take_back_vote",
 }
 # These need arguments that the sweeps do not make up. The tests of their pages try them.

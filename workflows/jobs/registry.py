@@ -17,7 +17,8 @@ class Style(Enum):
 
     # the work and its state change share one transaction
     SHORT = "short"
-    # runs outside a transaction (documents, imports); the callback it returns runs in the final transaction
+    # runs outside a transaction (documents, imports); the callback it returns runs in the final transaction,
+    # and if that raises Overtaken, the job begins again
     LONG = "long"
     # sends something: never repeated after a crash
     EXTERNAL = "outside"

@@ -1,16 +1,19 @@
 """Run one job, or all that are due."""
 
 import logging
+from functools import partial
 
-from django.db import transaction
 from django.utils.translation import gettext_noop
 
 from documents.characters import printable
 from documents.disk import is_disk_full
 from documents.errors import Refusal
+from evaluation.base.core.building import build_then_write
+from evaluation.base.core.errors import Overtaken
 from evaluation.base.core.jobs import TRIED_AGAIN, NotSent
 from evaluation.base.core.models import Job
 from workflows.jobs import claim
+from workflows.jobs.making_way import VoteOpen
 from workflows.jobs.registry import Ending, Runner, Style, find
 from workflows.jobs.work import Work, heartbeat
 
@@ -20,6 +23,8 @@ logger = logging.getLogger(__name__)
 UNKNOWN = gettext_noop("This version of the system cannot run this type of job. Contact your administrator.")
 PROGRAM_ERROR = gettext_noop("A system error stopped this job. Your administrator can find the details in the log.")
 DISK_FULL = gettext_noop("The server disk is full. The job will resume automatically when there is space.")
+KEPT_CHANGING = gettext_noop("The records kept changing while this job ran. It will start again automatically.")
+AFTER_THE_VOTE = gettext_noop("A vote is open. The job will start automatically when voting ends.")
 NOT_SENT = gettext_noop(
     "Nothing was sent. The receiving server did not respond or rejected it. Check the address and the network."
 )
@@ -42,9 +47,11 @@ def run(job_id: int) -> bool:
         claim.retry_later(job, UNKNOWN)  # during an upgrade: a worker of the new version will take it
         return True
     try:
-        _execute(runner, job)
+        build_then_write(partial(_prepare, runner, Work(job)))
     except ClaimLost:
         logger.warning("job %s (%s) was taken over by another worker", job.pk, job.kind)
+    except (VoteOpen, Overtaken) as passing:  # retry without limit
+        claim.retry_later(job, AFTER_THE_VOTE if isinstance(passing, VoteOpen) else KEPT_CHANGING, claim.backoff(1))
     except Refusal as refusal:
         claim.fail(job, str(refusal))
     except NotSent as answer:
@@ -60,16 +67,12 @@ def run(job_id: int) -> bool:
     return True
 
 
-def _execute(runner: Runner, job: Job) -> None:
-    work = Work(job)
+def _prepare(runner: Runner, work: Work) -> Ending:
+    """Do what needs no transaction, and return the rest."""
     if runner.style is Style.SHORT:
-        with transaction.atomic():
-            _end(job, runner.function(work))
-        return
-    with heartbeat(job):
-        ending = runner.function(work)
-    with transaction.atomic():
-        _end(job, ending)
+        return lambda: _end(work.job, runner.function(work))
+    with heartbeat(work.job):
+        return partial(_end, work.job, runner.function(work))
 
 
 def _end(job: Job, ending: Ending | None) -> None:

@@ -13,6 +13,7 @@ from django.db.models import Model
 
 from evaluation.base.core.models import Job
 from workflows.jobs import claim
+from workflows.jobs.making_way import make_way
 
 logger = logging.getLogger(__name__)
 PROGRESS_EVERY = 0.5  # minimum seconds between progress writes
@@ -31,7 +32,8 @@ class Work:
         return facts
 
     def progress(self, done: int, of: int) -> None:
-        """Report progress; saved twice a second at most."""
+        """Report progress; saved twice a second at most. Between transactions, it also makes way for ballots."""
+        make_way()
         if done >= of or monotonic() - self._reported_at >= PROGRESS_EVERY:
             self._reported_at = monotonic()
             claim.report(self.job, done, of)
@@ -48,6 +50,8 @@ def for_each[M: Model](rows: Sequence[M], step: Callable[[M], object], work: Wor
             failure = error
         if work:
             work.progress(done, len(rows))
+        else:
+            make_way()
     if failure:
         raise failure
 

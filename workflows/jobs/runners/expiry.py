@@ -19,6 +19,7 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.rectification.actions.alerts import escalate_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import unescalated
+from workflows.jobs.making_way import make_way
 
 logger = logging.getLogger(__name__)
 
@@ -70,4 +71,5 @@ def _each[M: Model](rows: Iterable[M], step: Callable[[M], int]) -> int:
             done += step(row)
         except Exception:
             logger.exception("%s of %s %s failed", step.__name__, type(row).__name__, row.pk)
+        make_way()
     return done

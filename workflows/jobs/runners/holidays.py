@@ -19,6 +19,7 @@ from evaluation.base.core.notices import announce
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.models import Activity
+from workflows.jobs.making_way import make_way
 from workflows.jobs.registry import Style, runner
 from workflows.jobs.work import Work
 
@@ -44,6 +45,7 @@ def _refresh_todos() -> None:
         for start in range(0, len(ids), BATCH):
             with transaction.atomic():
                 todos.refresh(apps.get_model(label), ids[start : start + BATCH])
+            make_way()
 
 
 @transaction.atomic

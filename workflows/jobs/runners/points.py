@@ -16,6 +16,7 @@ from evaluation.outcomes.points.ledger.posting import count_year
 from evaluation.outcomes.points.ledger.sealing import seal
 from evaluation.outcomes.points.models import LedgerImport, Quarter
 from evaluation.outcomes.points.queries import counting_congresses
+from workflows.jobs.making_way import wait_for_votes
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work
@@ -75,6 +76,12 @@ def import_rows(work: Work) -> Ending | None:
     return None
 
 
+def _count_before_long_write(congress: Congress, year: int, work: Work) -> None:
+    wait_for_votes()
+    count_year(congress, year, work.progress)
+    wait_for_votes()  # one may have opened meanwhile
+
+
 @runner("points.publish", style=Style.LONG)
 def publish(work: Work) -> Ending | None:
     """Recount the year, then publish the quarter."""
@@ -82,7 +89,7 @@ def publish(work: Work) -> Ending | None:
     if quarter is None:  # withdrawn while the job waited
         return None
     by = Membership.objects.select_related("user").get(pk=work.facts["by"])
-    count_year(quarter.congress, quarter.year, work.progress)
+    _count_before_long_write(quarter.congress, quarter.year, work)
     return lambda: publish_quarter(quarter=quarter, by=by)
 
 
@@ -93,7 +100,7 @@ def finalise(work: Work) -> Ending | None:
     if appraisal is None:  # withdrawn while the job waited
         return None
     by = Membership.objects.select_related("user").get(pk=work.facts["by"])
-    count_year(appraisal.congress, appraisal.year, work.progress)
+    _count_before_long_write(appraisal.congress, appraisal.year, work)
 
     def end() -> None:
         # If it is refused, say for a new objection, the appraisal stays open and its page shows why.

@@ -1,16 +1,19 @@
 """A per-request cache for queries that a page repeats, such as permission lookups.
 
-Active only during GET requests. Actions and jobs change rows, so they always query the database.
+Active during GET requests, and while a job builds papers. Actions change rows, so they always query the database.
 """
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Iterator
+from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import wraps
 from typing import Any, cast
 
 from django.http import HttpRequest, HttpResponse
 
-_answers: ContextVar[dict[Hashable, Any] | None] = ContextVar("answers", default=None)
+type Answers = dict[Hashable, Any]
+
+_answers: ContextVar[Answers | None] = ContextVar("answers", default=None)
 
 
 def is_page() -> bool:
@@ -30,6 +33,13 @@ def once_per_page[A: Hashable, R](query: Callable[[A], R]) -> Callable[[A], R]:
         return cast("R", answers[query, about])
 
     return cached
+
+
+@contextmanager
+def reading_once(answers: Answers | None = None) -> Iterator[None]:
+    """Cache as a page does, in a block that changes no facts. Blocks that are given the same `answers` share them."""
+    with _answers.set({} if answers is None else answers):
+        yield
 
 
 def middleware(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:

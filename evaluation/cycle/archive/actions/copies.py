@@ -1,15 +1,19 @@
 """Keeps copies of papers as they were downloaded or given out, and records decisions about outdated copies."""
 
+from collections import defaultdict
 from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
-from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from documents.rollback import atomic_with_files
 from evaluation.base.core import todos
+from evaluation.base.core.building import Write
+from evaluation.base.core.errors import Overtaken
 from evaluation.base.core.transitions import Logged, action
-from evaluation.base.roster.models import Membership
+from evaluation.base.roster.models import Congress, Membership
 from evaluation.cycle.archive.actions.storing import UNSEALED, drafts, drop_papers, filed_as, free_name, store_paper
 from evaluation.cycle.archive.bundles.of_record import place_of
 from evaluation.cycle.archive.catalogue import find
@@ -32,6 +36,7 @@ from evaluation.cycle.archive.filing.use import (
     may_have_been_used,
     state_of_meeting,
 )
+from evaluation.cycle.archive.filing.watch import build_each
 from evaluation.cycle.archive.letters.issuing import Draft
 from evaluation.cycle.archive.models import OF_A_FINAL, Holder, KeptCopy, Paper, congress_of, plan_of_holder
 from evaluation.cycle.archive.papers import private_grades
@@ -43,31 +48,37 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry
 
 
-@transaction.atomic
 def keep_printed(plan: Plan, handed: Sequence[Draft], by: Membership) -> None:
     """Keep copies of the papers that the office downloads. The caller must have checked permissions.
 
     A download gives nothing out. Nothing is kept for a draft plan, and nothing in a sealed archive is replaced.
+    Each paper has a transaction of its own.
     """
-    plan = lock_plan(holder_of(plan) if all(draft.entry.meeting_code for draft in handed) else plan)
-    for draft in handed if plan.state in OUT else ():
-        private_grades.note_given_out(plan, draft.entry)
-        if not is_sealed(plan):
-            _keep_printed(plan, draft, by)
-        elif draft.entry.kind in OF_RECTIFICATION:
-            _ask_for_in_supplement(plan, draft, by)
+    holder = holder_of(plan) if all(draft.entry.meeting_code for draft in handed) else plan
+    for draft in handed:
+        goes_on = draft.entry.kind in OF_RECTIFICATION
+        lines = lines_of(draft.facts) if goes_on or not is_sealed(holder) else None
+        with atomic_with_files():
+            plan = lock_plan(holder)
+            if plan.state not in OUT:
+                return
+            private_grades.note_given_out(plan, draft.entry)
+            if lines is not None and not is_sealed(plan):
+                _keep_printed(plan, draft, lines, by)
+            elif lines is not None and goes_on:
+                _ask_for_in_supplement(plan, draft, lines, by)
 
 
-def _ask_for_in_supplement(plan: Plan, draft: Draft, by: Membership) -> None:
+def _ask_for_in_supplement(plan: Plan, draft: Draft, lines: list[str], by: Membership) -> None:
     """Note the first download of a paper that the supplement about the rectification would otherwise lack."""
     entry = draft.entry
     if not (may_have_been_used(entry) or plan.copies_kept.filter(key=entry.key).exists()):
         paper = store_draft(plan, draft, draft.name, by)
-        note_download(add_copy(plan, entry, paper, lines_of(draft.facts), by, is_replaced=True))
+        note_download(add_copy(plan, entry, paper, lines, by, is_replaced=True))
 
 
-def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
-    entry, lines, blank = draft.entry, lines_of(draft.facts), is_form(draft.facts)
+def _keep_printed(plan: Plan, draft: Draft, lines: list[str], by: Membership) -> None:
+    entry, blank = draft.entry, is_form(draft.facts)
     if blank and not entry.meeting_code:
         return
     if (blank or entry.kind in BEFORE_A_MEETING) and state_of_meeting(entry.meeting_code) == MeetingState.CLOSED:
@@ -204,35 +215,42 @@ def keep_sent(holder: Holder, entry: Entry, paper: Paper, by: Membership) -> Kep
 
 def compare_copies(copies: QuerySet[KeptCopy]) -> None:
     """Compare these copies with the current facts, and store which are outdated, for to-dos and pages to read."""
-    for number in list(copies.values_list("pk", flat=True)):
-        with transaction.atomic():
-            row = KeptCopy.objects.select_for_update(of=["self"], no_key=True).filter(pk=number)
-            if copy := row.select_related("plan__congress").first():
-                _note_comparison(copy)
+    held: dict[tuple[int | None, int | None], list[int]] = defaultdict(list)
+    for number, plan, congress in copies.values_list("pk", "plan", "congress"):
+        held[plan, congress].append(number)
+    for (plan, congress), numbers in held.items():
+        build_each(Plan.objects.get(pk=plan) if plan else Congress.objects.get(pk=congress or 0), numbers, _compare)
 
 
-def _note_comparison(copy: KeptCopy) -> None:
-    was = copy.outdated_digest
+def _compare(holder: Holder, number: int) -> Write | None:
+    copy = holder.copies_kept.filter(pk=number).first()
+    return comparison_of(copy, present_lines(copy)) if copy else None
+
+
+def comparison_of(copy: KeptCopy, lines: list[str]) -> Write | None:
+    """Return what stores the comparison of a copy with the present text; None if that finds nothing new."""
+    digest = digest_of(lines)
     if copy.edition != edition():
-        _follow_edition(copy)
-    else:
-        copy.outdated_digest = outdated.digest if (outdated := compare_copy(copy)) else ""
-        if copy.outdated_digest != was:
-            copy.save(update_fields=["outdated_digest"])
-    if copy.is_sent and copy.outdated_digest != was:
-        todos.refresh(KeptCopy, [copy.pk])
+        return partial(_store_comparison, copy, edition=edition(), **_in_this_edition(copy, lines))
+    found = "" if digest == digest_of(copy.lines) else digest
+    return None if found == copy.outdated_digest else partial(_store_comparison, copy, outdated_digest=found)
 
 
-def _follow_edition(copy: KeptCopy) -> None:
+def _in_this_edition(copy: KeptCopy, lines: list[str]) -> dict[str, Any]:
     """Move a copy to this release's wording. A correct copy stays correct, and an accepted one stays accepted."""
-    lines = present_lines(copy)
     if not copy.outdated_digest:
-        copy.lines, copy.names = lines, copy.names | names_in(lines, congress_of(copy.holder))
-    else:
-        copy.accepted_digest = digest_of(lines) if copy.is_accepted else copy.accepted_digest
-        copy.outdated_digest = digest_of(lines)
-    copy.edition = edition()
-    copy.save()
+        return {"lines": lines, "names": copy.names | names_in(lines, congress_of(copy.holder))}
+    digest = digest_of(lines)
+    return {"outdated_digest": digest, "accepted_digest": digest if copy.is_accepted else copy.accepted_digest}
+
+
+def _store_comparison(copy: KeptCopy, **found: Any) -> None:
+    """Raises Overtaken if another job has kept, released or compared the copy since it was read. Those log no event."""
+    as_read = {"is_sent": copy.is_sent, "edition": copy.edition, "outdated_digest": copy.outdated_digest}
+    if not KeptCopy.objects.filter(pk=copy.pk, **as_read).update(**found):
+        raise Overtaken
+    if copy.is_sent and "outdated_digest" in found:
+        todos.refresh(KeptCopy, [copy.pk])
 
 
 @action(ACCEPT_OUTDATED)

@@ -1,6 +1,7 @@
 """Making and keeping papers."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager
 from datetime import date
 from functools import partial
 
@@ -10,6 +11,9 @@ from django.db import transaction
 from documents.conversion.libreoffice import to_pdf, why_no_archival_pdf
 from documents.errors import Refusal
 from documents.facts import KINDS
+from evaluation.base.core.audit import batched_events
+from evaluation.base.core.building import Write
+from evaluation.base.core.pages.per_page import once_per_page, reading_once
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.actions.copies import compare_copies
@@ -23,7 +27,7 @@ from evaluation.cycle.archive.comparing.editions import edition
 from evaluation.cycle.archive.comparing.outdated import keys_of_outdated_finals, watched
 from evaluation.cycle.archive.filing.downloads import ONLY_DOWNLOADED, keys_asked_for, standing_downloads
 from evaluation.cycle.archive.filing.finals import current_finals
-from evaluation.cycle.archive.filing.register import content_of, filed_papers, holds, lock_plan
+from evaluation.cycle.archive.filing.register import content_of, filed_papers, holds
 from evaluation.cycle.archive.filing.use import (
     BEFORE_A_MEETING,
     is_form,
@@ -31,6 +35,7 @@ from evaluation.cycle.archive.filing.use import (
     state_of_meeting,
     tells_results,
 )
+from evaluation.cycle.archive.filing.watch import build_each
 from evaluation.cycle.archive.letters.issuing import make_draft, scheme_of
 from evaluation.cycle.archive.models import OF_A_FINAL, Kit, Paper, UpwardReport
 from evaluation.cycle.archive.queries import has_changed, is_sealed
@@ -86,22 +91,33 @@ def file_papers(
     compare_copies(watched().filter(plan=plan))
     if has_changed(plan):
         compare_copies(watched(with_finished=True).filter(plan=plan, is_sent=False).exclude(pk__in=watched()))
-    wanted = to_be_filed(plan, entries(plan))
-    places = {place_for(entry) for entry in wanted}
-    unwanted = [paper for paper in drafts().filter(plan=plan) if place_of(paper) not in places]
-    drop_stale_drafts(plan, unwanted)
-    if has_changed(plan) or not is_sealed(plan):
-        _set_aside_downloads_of_others(plan, {entry.key for entry in wanted})
-    if has_changed(plan):
-        _set_obsolete_aside(plan, places)
-    of = len(wanted) * (2 if with_pdf else 1)
-    papers = file_drafts(plan, wanted, by, lambda done: progress(done, of))
-    if with_pdf:
-        papers += file_pdfs(
-            plan, papers_of_record(plan), by, lambda done: progress(min(len(wanted) + done, of - 1), of)
-        )
-        progress(of, of)
+    with filing_together():
+        wanted = to_be_filed(plan, entries(plan))
+        places = {place_for(entry) for entry in wanted}
+        drop_stale_drafts(plan, [paper for paper in drafts().filter(plan=plan) if place_of(paper) not in places])
+        if has_changed(plan) or not is_sealed(plan):
+            _set_aside_downloads_of_others(plan, {entry.key for entry in wanted})
+        if has_changed(plan):
+            _set_obsolete_aside(plan, places)
+        of = len(wanted) * (2 if with_pdf else 1)
+        papers = file_drafts(plan, wanted, by, lambda done: progress(done, of))
+        if with_pdf:
+            papers += file_pdfs(
+                plan, papers_of_record(plan), by, lambda done: progress(min(len(wanted) + done, of - 1), of)
+            )
+            progress(of, of)
     return papers
+
+
+@contextmanager
+def filing_together() -> Iterator[None]:
+    """Read once what the papers of this block share, and let to-dos and the process follow once, at its end.
+
+    The block need not be one transaction: no to-do waits for a filed paper, so nothing is lost if it is broken off.
+    """
+    with ExitStack() as ending, batched_events(FILE_PAPER.name), reading_once():
+        yield
+        ending.enter_context(transaction.atomic())
 
 
 def to_be_filed(plan: Plan, offered: Iterable[Entry]) -> list[Entry]:
@@ -219,20 +235,22 @@ def _was_for_the_hall(paper: Paper) -> bool:
 
 def drop_stale_drafts(plan: Plan, filed: Sequence[Paper]) -> None:
     """Delete those of these drafts that would not be made as they are. They never left the office."""
-    offered: dict[Place, Entry] = {}
-    for about, code in {(paper.assessment_id, paper.meeting_code) for paper in filed}:
-        offered |= {place_for(entry): entry for entry in entries_at(plan, about, code)}
-    places = {place_of(paper) for paper in filed}
-    still_offered = [entry for place, entry in offered.items() if place in places]
-    wanted = {place_for(entry): entry for entry in to_be_filed(plan, still_offered)} if still_offered else {}
-    for paper in filed:
-        if _was_for_the_hall(paper):
-            continue
-        entry = wanted.get(place_of(paper))
-        if not (entry and make_draft(plan.congress, entry).is_in(paper)):
-            with transaction.atomic():
-                lock_plan(plan)
-                drop_papers(drafts().filter(pk=paper.pk))
+    build_each(plan, [paper.pk for paper in filed], _drop_if_stale)
+
+
+def _drop_if_stale(plan: Plan, number: int) -> Write | None:
+    paper = plan.papers.filter(pk=number).first()
+    if paper is None or _was_for_the_hall(paper):
+        return None
+    entry = _offered_at((plan, paper.assessment_id, paper.meeting_code)).get(place_of(paper))
+    if entry and to_be_filed(plan, [entry]) and make_draft(plan.congress, entry).is_in(paper):
+        return None
+    return lambda: drop_papers(drafts().filter(pk=number))
+
+
+@once_per_page
+def _offered_at(where: tuple[Plan, int | None, str]) -> dict[Place, Entry]:
+    return {place_for(entry): entry for entry in entries_at(*where)}
 
 
 def file_pdfs(plan: Plan, papers: Iterable[Paper], by: Membership, progress: Callable[[int], object]) -> list[Paper]:

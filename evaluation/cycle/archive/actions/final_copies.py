@@ -1,25 +1,29 @@
 """Keeping a paper once its subject is final, releasing it when that step is taken back, and correcting it."""
 
 from collections.abc import Collection
+from functools import partial
+from typing import NamedTuple
 
 from django.db.models import QuerySet
 
 from documents.finals import lines_of_draft
 from documents.layout.marking import with_mark
-from documents.rollback import atomic_with_files
 from evaluation.base.core import todos
+from evaluation.base.core.building import Write
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.queries.people import system_membership
-from evaluation.cycle.archive.actions.copies import add_copy, compare_copies, drop_unused, store_draft
+from evaluation.cycle.archive.actions.copies import add_copy, compare_copies, comparison_of, drop_unused, store_draft
 from evaluation.cycle.archive.actions.storing import free_name
 from evaluation.cycle.archive.bundles.of_record import papers_in, place_for, place_of
-from evaluation.cycle.archive.comparing.names import names_in
-from evaluation.cycle.archive.comparing.outdated import compare_copy, digest_of, entry_of
+from evaluation.cycle.archive.comparing.names import Names, occurring, present_names
+from evaluation.cycle.archive.comparing.outdated import compare_copy, digest_of, entry_of, with_its_names
 from evaluation.cycle.archive.errors import ChangedAgain, NotALetter, NotOutdated
 from evaluation.cycle.archive.filing.finals import current_final, lines_of
 from evaluation.cycle.archive.filing.register import content_of, filed_papers, lock_holder
 from evaluation.cycle.archive.filing.use import GIVEN_BY_HAND, holder_of
+from evaluation.cycle.archive.filing.watch import build_each
 from evaluation.cycle.archive.keeping.final_step import FinalStep
 from evaluation.cycle.archive.keeping.steps import final_steps, kind_of_key
 from evaluation.cycle.archive.letters.issuing import Draft, correction_mark, make_draft, scheme_of
@@ -34,10 +38,18 @@ from evaluation.cycle.plan.papers.registry import Entry
 BY_HAND = FinalStep("given_out")
 
 
+class Made(NamedTuple):
+    """A paper as the facts now give it, its text in the standard wording, and the names that are in use."""
+
+    draft: Draft
+    lines: list[str]
+    names: Names
+
+
 def keep_final_papers(holder: Holder, keys: Collection[str] | None = None) -> None:
     """Give each final step its copy, and release each copy whose step is gone. `keys`: only for these papers.
 
-    Each paper has a transaction of its own.
+    Each paper is made first, and then written in a transaction of its own.
     """
     if isinstance(holder, Plan):
         if holder.state not in OUT:
@@ -47,29 +59,41 @@ def keep_final_papers(holder: Holder, keys: Collection[str] | None = None) -> No
     steps = final_steps(holder)
     standing = holder.copies_kept.filter(is_sent=True, is_replaced=False).exclude(kind__in=GIVEN_BY_HAND)
     kept = dict(standing.values_list("key", "final_step"))
-    for key in {**steps, **kept}:
-        is_issued = kept.get(key) == ""
-        wanted = steps[key].name if key in steps else None
-        if (keys is None or key in keys) and not is_issued and kept.get(key) != wanted:
-            with atomic_with_files():
-                _follow_step(lock_holder(holder), key, steps.get(key))
+    asked = (key for key in {**steps, **kept} if keys is None or key in keys)
+    due = [key for key in asked if kept.get(key) not in {"", steps[key].name if key in steps else None}]  # "": issued
+    build_each(holder, due, _make_for_step)
 
 
-def _follow_step(holder: Holder, key: str, step: FinalStep | None) -> None:
+_steps_of = once_per_page(final_steps)
+_system_of = once_per_page(system_membership)
+
+
+def _make_for_step(holder: Holder, key: str) -> Write:
+    step = _steps_of(holder).get(key)
+    entry = find_paper(congress_of(holder), plan_of_holder(holder), key) if step else None
+    made = _make(holder, entry) if entry else None
+    return partial(_follow_step, holder, key, step, made, _system_of(congress_of(holder)))
+
+
+def _make(holder: Holder, entry: Entry) -> Made:
+    draft = make_draft(congress_of(holder), entry)
+    return Made(draft, lines_of(draft.facts), present_names(congress_of(holder)))
+
+
+def _follow_step(holder: Holder, key: str, step: FinalStep | None, made: Made | None, by: Membership) -> None:
     standing = holder.copies_kept.filter(key=key, is_sent=True, is_replaced=False).select_related("paper").first()
     if standing and standing.final_step in {"", step and step.name}:
         return  # somebody else was quicker
-    entry = find_paper(congress_of(holder), plan_of_holder(holder), key) if step else None
-    if standing is None and step and entry:
-        standing = _adopt_sealed(holder, entry, step)
+    if standing is None and step and made:
+        standing = _adopt_sealed(holder, made.draft.entry, step)
         if standing and not step.corrects(standing):
             return
     if standing and step and step.corrects(standing):
         _set_aside(standing)
     elif standing:
         _release(standing)
-    if step and entry:
-        _keep(holder, entry, step, system_membership(congress_of(holder)))
+    if step and made:
+        _keep(holder, made, step, by)
 
 
 def _adopt_sealed(holder: Holder, entry: Entry, step: FinalStep) -> KeptCopy | None:
@@ -86,7 +110,7 @@ def _adopt_sealed(holder: Holder, entry: Entry, step: FinalStep) -> KeptCopy | N
     if copy is None:
         copy = add_copy(holder, entry, paper, lines_of_draft(content_of(paper)), paper.made_by)
         copy.at, copy.edition = paper.made_at, ""  # the next comparison words its lines anew
-    return _make_final(holder, copy, step)
+    return _make_final(holder, copy, step, present_names(congress_of(holder)))
 
 
 def _prints(holder: Holder, key: str) -> QuerySet[KeptCopy]:
@@ -94,25 +118,26 @@ def _prints(holder: Holder, key: str) -> QuerySet[KeptCopy]:
     return copies.exclude(OF_A_FINAL).select_related("paper")
 
 
-def _keep(holder: Holder, entry: Entry, step: FinalStep, by: Membership) -> KeptCopy:
+def _keep(holder: Holder, made: Made, step: FinalStep, by: Membership) -> KeptCopy:
     """Keep the print that went out, or else the paper as the facts now give it."""
-    draft = make_draft(congress_of(holder), entry)
-    lines, printed = lines_of(draft.facts), _prints(holder, entry.key).last()
-    mark = correction_mark(holder, entry.key)
+    (draft, lines, names), entry = made, made.draft.entry
+    printed, mark = _prints(holder, entry.key).last(), correction_mark(holder, entry.key)
     if printed and not mark and (step.takes_print or _says_the_same(printed, draft, lines)):
-        copy = _make_final(holder, printed, step)
-        compare_copies(holder.copies_kept.filter(pk=copy.pk))
+        copy = _make_final(holder, printed, step, names)
+        if store := comparison_of(copy, with_its_names(copy, lines)):
+            store()
         return copy
     _prints(holder, entry.key).update(is_replaced=True)
     draft = draft._replace(data=with_mark(draft.data, mark)) if mark else draft
     name = free_name(holder, entry, draft.name) if isinstance(holder, Plan) else draft.name
-    return _make_final(holder, add_copy(holder, entry, store_draft(holder, draft, name, by), lines, by), step)
+    copy = add_copy(holder, entry, store_draft(holder, draft, name, by), lines, by)
+    return _make_final(holder, copy, step, names)
 
 
 def keep_as_handed_over(printed: KeptCopy) -> None:
     """Make this print the final paper: it is known to be the one that went out, whatever the facts say by now."""
     if not printed.is_sent and (step := final_steps(printed.holder).get(printed.key)):
-        _make_final(printed.holder, printed, step)
+        _make_final(printed.holder, printed, step, present_names(congress_of(printed.holder)))
 
 
 def _says_the_same(printed: KeptCopy, draft: Draft, lines: list[str]) -> bool:
@@ -120,10 +145,10 @@ def _says_the_same(printed: KeptCopy, draft: Draft, lines: list[str]) -> bool:
     return is_dated_alike and digest_of(printed.lines) == digest_of(lines)
 
 
-def _make_final(holder: Holder, copy: KeptCopy, step: FinalStep) -> KeptCopy:
+def _make_final(holder: Holder, copy: KeptCopy, step: FinalStep, names: Names) -> KeptCopy:
     _prints(holder, copy.key).exclude(pk=copy.pk).update(is_replaced=True)
     copy.is_sent, copy.final_step = True, step.name
-    copy.names = names_in(copy.lines, congress_of(holder))
+    copy.names = occurring(names, copy.lines)
     copy.save()
     todos.refresh(KeptCopy, [copy.pk])
     return copy
@@ -164,7 +189,7 @@ def give_out(*, congress: Congress, key: str, by: Membership, plan: Plan | None 
     if entry is None:
         raise NotALetter
     check_issuing(by, plan, entry)
-    return Logged(_keep(holder, entry, BY_HAND, by), {"kind": entry.kind}, about=holder)
+    return Logged(_keep(holder, _make(holder, entry), BY_HAND, by), {"kind": entry.kind}, about=holder)
 
 
 def to_give_out(congress: Congress, plan: Plan | None, key: str) -> Entry | None:
@@ -203,4 +228,5 @@ def correct_copy(*, copy: KeptCopy, by: Membership, seen: str = "") -> Logged[Ke
         raise ChangedAgain
     check_replacing(by, copy.plan, entry)
     _set_aside(copy)
-    return Logged(_keep(copy.holder, entry, FinalStep(copy.final_step), by), {"kind": copy.kind})
+    corrected = _keep(copy.holder, _make(copy.holder, entry), FinalStep(copy.final_step), by)
+    return Logged(corrected, {"kind": copy.kind})

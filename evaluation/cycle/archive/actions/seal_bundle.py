@@ -7,23 +7,26 @@ from uuid import uuid4
 from django.utils import timezone
 
 from evaluation.base.core import jobs, todos
+from evaluation.base.core.building import Write
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.actions.copies import compare_copies, keep_sent, make_way
-from evaluation.cycle.archive.actions.filing import file_paper, file_papers, file_pdfs
+from evaluation.cycle.archive.actions.filing import Progress, file_paper, file_papers, file_pdfs
 from evaluation.cycle.archive.actions.final_copies import keep_final_papers
 from evaluation.cycle.archive.actions.storing import free_name
 from evaluation.cycle.archive.actions.sum_of_returns import file_sum
 from evaluation.cycle.archive.bundles.contents import bundle_entries
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.bundles.of_record import papers
+from evaluation.cycle.archive.bundles.packing_ahead import pack_ahead
 from evaluation.cycle.archive.bundles.writing import is_same, write_to
 from evaluation.cycle.archive.catalogue import upward_report
 from evaluation.cycle.archive.comparing.outdated import watched
 from evaluation.cycle.archive.errors import JobRunning, NotFinished, NothingToCorrect, StillRunning
 from evaluation.cycle.archive.filing.finals import current_final
 from evaluation.cycle.archive.filing.register import lock_plan
+from evaluation.cycle.archive.filing.watch import Watch
 from evaluation.cycle.archive.letters.issuing import draft_of, letter_of
 from evaluation.cycle.archive.models import Bundle, UpwardReport
 from evaluation.cycle.archive.papers.addressee import addressee_of
@@ -49,18 +52,36 @@ from evaluation.cycle.report.actions import keep_revisions_open
 
 
 @action(SEAL)
-def seal_bundle(*, plan: Plan, by: Membership, cut_off: bool = False) -> Logged[Bundle]:
+def seal_bundle(*, plan: Plan, by: Membership, cut_off: bool = False, packed: Bundle | None = None) -> Logged[Bundle]:
     """Seal the year: one zip of the kept papers, the ballot books, the tables and the index. It changes no more.
 
-    `cut_off`: whoever seals has read what still runs and is cut off. Raises what `check_finished` does.
+    `cut_off`: whoever seals has read what still runs and is cut off. `packed`: see `prepare_sealing`.
+    Raises what `check_finished` does.
     """
     for further in open_further_ratings(plan):
         lock_plan(further)
     check_finished(plan, cut_off=cut_off)
     keep_revisions_open(plan)
-    bundle = _write(plan, by)
+    bundle = packed or _make(plan, by)
+    bundle.plan = plan  # the row whose state this action moves
+    _save(bundle)
     seal_further_ratings(bundle, by)
     return Logged(bundle, {"sha256": bundle.sha256, "cut_off": cut_off})
+
+
+def prepare_sealing(plan: Plan, watch: Watch, progress: Progress, by: Membership, *, cut_off: bool) -> Write:
+    """File any missing papers and pack the bundle, outside a transaction. Return what seals it."""
+    SEAL.check(by, plan)
+    file_papers(plan=plan, by=by, progress=progress)
+    if plan.state == PlanState.SENT_DOWN:
+        file_sum(plan, by)
+        _file_pdfs_of_sum(plan, by)
+    return pack_ahead(
+        plan,
+        watch,
+        lambda: _pack(Bundle(plan=plan, sealed_by=by)),
+        lambda packed: seal_bundle(plan=plan, by=by, cut_off=cut_off, packed=packed),
+    )
 
 
 def seal_further_ratings(bundle: Bundle, by: Membership) -> None:
@@ -98,12 +119,12 @@ def correct_bundle(*, bundle: Bundle, reason: str, by: Membership) -> Logged[Bun
     if bundle.changed_by:
         has_pdfs = bundle.plan.papers.filter(file_name__endswith=".pdf", uploaded=False).exists()
         file_papers(plan=bundle.plan, by=by, pdf=has_pdfs)
-    correction = _write(bundle.plan, by, corrects=bundle, reason=why)
+    correction = _save(_make(bundle.plan, by, corrects=bundle, reason=why))
     todos.refresh(Bundle, [bundle.pk])
     return Logged(correction, {"corrects": bundle.sha256, "sha256": correction.sha256}, about=bundle.plan)
 
 
-def _write(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: str = "") -> Bundle:
+def _make(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: str = "") -> Bundle:
     keep_final_papers(plan)
     compare_copies(watched().filter(plan=plan))
     if plan.state == PlanState.SENT_DOWN:
@@ -111,11 +132,24 @@ def _write(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: s
     if corrects and is_same(corrects, bundle_entries(plan), index_rows(plan)):
         raise NothingToCorrect
     if plan.state == PlanState.SENT_DOWN:
-        file_pdfs(plan, [paper for paper in papers(plan) if paper.kind == "county_report"], by, lambda _done: None)
-    bundle = Bundle(plan=plan, corrects=corrects, reason=reason, sealed_by=by)
+        _file_pdfs_of_sum(plan, by)
+    return _pack(Bundle(plan=plan, corrects=corrects, reason=reason, sealed_by=by))
+
+
+def _file_pdfs_of_sum(plan: Plan, by: Membership) -> None:
+    file_pdfs(plan, [paper for paper in papers(plan) if paper.kind == "county_report"], by, lambda _done: None)
+
+
+def _pack(bundle: Bundle) -> Bundle:
+    plan, corrects = bundle.plan, bundle.corrects
     entries, rows = bundle_entries(plan, of_correction=bool(corrects)), index_rows(plan, of_correction=bool(corrects))
     write_to(bundle, plan, entries, rows, corrects=corrects.sha256 if corrects else None)
-    plan.papers.filter(pending=True).update(pending=False)
+    return bundle
+
+
+def _save(bundle: Bundle) -> Bundle:
+    bundle.save()
+    bundle.plan.papers.filter(pending=True).update(pending=False)
     return bundle
 
 

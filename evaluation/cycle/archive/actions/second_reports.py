@@ -6,17 +6,19 @@ from uuid import uuid4
 from django.db.models import Model
 
 from evaluation.base.core import jobs
+from evaluation.base.core.building import Write
 from evaluation.base.core.models import Job
-from evaluation.base.roster.models import Membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.actions.copies import compare_copies
-from evaluation.cycle.archive.actions.filing import Progress, file_drafts, file_pdfs, to_be_filed
+from evaluation.cycle.archive.actions.filing import Progress, file_drafts, file_pdfs, filing_together, to_be_filed
 from evaluation.cycle.archive.actions.final_copies import keep_final_papers
-from evaluation.cycle.archive.actions.supplements import file_supplement
+from evaluation.cycle.archive.actions.supplements import prepare_supplement
 from evaluation.cycle.archive.bundles.attachments import attachments
 from evaluation.cycle.archive.catalogue import of_further_rating
 from evaluation.cycle.archive.comparing.outdated import watched
 from evaluation.cycle.archive.filing.register import pending_papers
 from evaluation.cycle.archive.filing.use import holder_of
+from evaluation.cycle.archive.filing.watch import Watch
 from evaluation.cycle.archive.models import Paper
 from evaluation.cycle.archive.queries import current_bundle, is_sealed
 from evaluation.cycle.meeting.models import Meeting
@@ -51,21 +53,22 @@ def _is_due(second: Plan) -> bool:
     return is_sealed(year) and current_bundle(year) is not None and bool(told) and all(told)
 
 
-def file_second_report(*, second: Plan, by: Membership, progress: Progress = lambda _done, _of: None) -> None:
-    """File the papers of a second report with its year, as they stand. With PDFs if the year was filed with them."""
-    year, wanted = holder_of(second), list(of_further_rating(second))
+def supplement_second_report(second: Plan, watch: Watch, progress: Progress) -> Write | None:
+    """File the papers of a second report with its year, as they stand. With PDFs if the year was filed with them.
+
+    Prepare the supplement of those that no bundle or supplement holds yet, with the report's scans.
+    """
+    year, wanted, by = holder_of(second), list(of_further_rating(second)), system_membership(second.congress)
     keys = [entry.key for entry in wanted]
     keep_final_papers(year, keys)
     compare_copies(watched(with_finished=True).filter(plan=year, key__in=keys))
-    file_drafts(year, to_be_filed(year, wanted), by)
-    if year.papers.filter(file_name__endswith=".pdf", uploaded=False).exists():
-        file_pdfs(year, _pending(second), by, lambda done: progress(done, len(wanted) + 1))
-
-
-def supplement_second_report(*, second: Plan, by: Membership) -> None:
-    """Seal the papers of a second report that no bundle or supplement holds yet, with its scans."""
+    with filing_together():
+        file_drafts(year, to_be_filed(year, wanted), by)
+        if year.papers.filter(file_name__endswith=".pdf", uploaded=False).exists():
+            file_pdfs(year, _pending(second), by, lambda done: progress(done, len(wanted) + 1))
     if _is_due(second) and (papers := _pending(second)):
-        file_supplement(plan=holder_of(second), papers=papers, attached=attachments(second), reason=REASON, by=by)
+        return prepare_supplement(year, watch, REASON, papers, attachments(second))
+    return None
 
 
 def _pending(second: Plan) -> list[Paper]:

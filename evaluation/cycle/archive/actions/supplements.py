@@ -7,24 +7,34 @@ from django.db.models import Max, Model
 
 from documents.facts import KINDS
 from evaluation.base.core import jobs
+from evaluation.base.core.building import Write
 from evaluation.base.core.models import Job, Scan
 from evaluation.base.core.transitions import Facts, Logged, action
 from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.actions.copies import compare_copies, follow_final, make_way
-from evaluation.cycle.archive.actions.filing import Progress, file_drafts, file_paper, file_pdfs, to_be_filed
+from evaluation.cycle.archive.actions.filing import (
+    Progress,
+    file_drafts,
+    file_paper,
+    file_pdfs,
+    filing_together,
+    to_be_filed,
+)
 from evaluation.cycle.archive.actions.storing import free_name
 from evaluation.cycle.archive.bundles.attachments import Attachment, attachments, of_corrected_result, of_talk
 from evaluation.cycle.archive.bundles.contents import supplement_entries
 from evaluation.cycle.archive.bundles.index import supplement_rows
-from evaluation.cycle.archive.bundles.of_record import papers, papers_in
+from evaluation.cycle.archive.bundles.of_record import papers, papers_in, stem_of
+from evaluation.cycle.archive.bundles.packing_ahead import pack_ahead
 from evaluation.cycle.archive.bundles.writing import digests_in, write_to
 from evaluation.cycle.archive.catalogue import deputies_of, of_deputy, of_plan
 from evaluation.cycle.archive.comparing.outdated import watched
 from evaluation.cycle.archive.errors import NothingToSupplement
 from evaluation.cycle.archive.filing.register import filed_papers, pending_papers
 from evaluation.cycle.archive.filing.use import holder_of
+from evaluation.cycle.archive.filing.watch import Watch
 from evaluation.cycle.archive.letters.issuing import letter_of, make_draft
 from evaluation.cycle.archive.models import Paper, Supplement, UpwardReport
 from evaluation.cycle.archive.queries import current_bundle, is_sealed, supplements_of
@@ -58,13 +68,36 @@ def file_supplement(
     by: Membership,
     papers: Sequence[Paper] | None = None,
     attached: Sequence[Attachment] = (),
+    packed: Supplement | None = None,
 ) -> Logged[Supplement]:
     """Seal filed papers as a supplement to the year's bundle; without `papers` all that were filed since sealing.
 
-    Raises NothingToSupplement, ReasonMissing.
+    `packed`: see `prepare_supplement`. Raises NothingToSupplement, ReasonMissing.
     """
-    why, bundle = reason_given(reason)[:200], current_bundle(plan)
     papers = pending_papers(plan) if papers is None else papers
+    supplement = packed or _pack(plan, reason, papers, attached, by)
+    supplement.save()
+    Paper.objects.filter(pk__in=[paper.pk for paper in papers]).update(pending=False)
+    return Logged(supplement, {"supplements": supplement.bundle.sha256, "sha256": supplement.sha256})
+
+
+def prepare_supplement(
+    plan: Plan, watch: Watch, reason: str, papers: Sequence[Paper], attached: Sequence[Attachment]
+) -> Write:
+    """Pack a job's supplement outside a transaction. Return what seals it."""
+    by = system_membership(plan.congress)
+    return pack_ahead(
+        plan,
+        watch,
+        lambda: _pack(plan, reason, papers, attached, by),
+        lambda packed: file_supplement(plan=plan, reason=reason, papers=papers, packed=packed, by=by),
+    )
+
+
+def _pack(
+    plan: Plan, reason: str, papers: Sequence[Paper], attached: Sequence[Attachment], by: Membership
+) -> Supplement:
+    why, bundle = reason_given(reason)[:200], current_bundle(plan)
     if bundle is None or not (papers or attached):
         raise NothingToSupplement
     number = (supplements_of(plan).aggregate(last=Max("number"))["last"] or 0) + 1
@@ -75,8 +108,7 @@ def file_supplement(
     entries = supplement_entries(papers, attached)
     rows = supplement_rows(plan, papers, attached, number)
     write_to(supplement, plan, entries, rows, supplements=bundle.sha256, reason=why)
-    Paper.objects.filter(pk__in=[paper.pk for paper in papers]).update(pending=False)
-    return Logged(supplement, {"supplements": bundle.sha256, "sha256": supplement.sha256})
+    return supplement
 
 
 def ask_for_supplement(action: str, targets: Sequence[Model], **_kwargs: object) -> None:
@@ -144,14 +176,14 @@ def _supplement_corrected_result(result: Result) -> None:
         file_supplement(plan=plan, papers=(), attached=[line], reason=line.title, by=by)
 
 
-def file_late_report(assessment: Assessment) -> list[Paper]:
+def _file_late_report(assessment: Assessment) -> list[Paper]:
     """File the text of a report that was accepted after sealing, with a PDF if the year was filed with PDFs.
 
     Return the papers that wait for a supplement. A report that came as a file or on paper has none.
     """
     plan, by = assessment.plan, system_membership(assessment.plan.congress)
     about = deputies_of(plan).get(pk=assessment.pk)
-    entry = next((entry for entry in of_deputy(about) if entry.kind == "duty_report"), None)
+    entry = next(of_deputy(about, only=["duty_report"]), None)
     if entry is None or about.report.accepted is None or about.report.accepted.original_id:
         return []
     draft = make_draft(plan.congress, entry)
@@ -164,49 +196,49 @@ def file_late_report(assessment: Assessment) -> list[Paper]:
         written_on=draft.facts.made_on,
         by=by,
     )
-    pdfs = file_pdfs(plan, [paper], by, lambda _done: None) if _was_filed_with_pdfs(plan) else []
+    pdfs = filed_papers(plan, assessment=about, file_name=f"{stem_of(paper)}.pdf", pk__gt=paper.pk)  # of an earlier try
+    if _was_filed_with_pdfs(plan):
+        pdfs += file_pdfs(plan, [paper, *pdfs], by, lambda _done: None)
     return [filed for filed in (paper, *pdfs) if filed.pending]
 
 
-def supplement_report(assessment: Assessment, papers: Sequence[Paper]) -> None:
-    """Seal what `file_late_report` returned, with the original and the scans of the accepted version."""
+def supplement_report(assessment: Assessment, watch: Watch) -> Write | None:
+    """Prepare the supplement of a late report, with the original and the scans of the accepted version."""
+    papers = _file_late_report(assessment)
     plan, version = assessment.plan, DutyReport.objects.get(assessment=assessment).accepted
     if version is None:  # the acceptance was taken back meanwhile
-        return
+        return None
     recordings = {version.recording_id, *version.reviews.values_list("recording", flat=True)}
     of_report = (each for each in attachments(plan, assessment) if each.kind == "duty_report")
     attached = [each for each in of_report if not isinstance(each.row, Scan) or each.row.recording_id in recordings]
-    if papers or attached:
-        reason = f"报告修改稿（{assessment.subject.name}）"
-        file_supplement(plan=plan, papers=papers, attached=attached, reason=reason, by=system_membership(plan.congress))
+    reason = f"报告修改稿（{assessment.subject.name}）"
+    return prepare_supplement(plan, watch, reason, papers, attached) if papers or attached else None
 
 
 def _was_filed_with_pdfs(plan: Plan) -> bool:
     return plan.papers.filter(file_name__endswith=".pdf", uploaded=False).exists()
 
 
-def file_rectification(
-    *, assessment: Assessment, by: Membership, progress: Progress = lambda _done, _of: None
-) -> list[Paper]:
+def _file_rectification(assessment: Assessment, progress: Progress) -> list[Paper]:
     """File a deputy's rectification papers as they stand, and the ledger with the year's last item.
 
     Returns the last making of each, and its PDF if the year was filed with PDFs.
     """
-    plan = assessment.plan
-    own = of_deputy(deputies_of(plan).get(pk=assessment.pk))
-    wanted = [entry for entry in own if entry.kind in RECTIFICATION_PAPERS]
+    plan, by = assessment.plan, system_membership(assessment.plan.congress)
+    wanted = list(of_deputy(deputies_of(plan).get(pk=assessment.pk), only=RECTIFICATION_PAPERS))
     if _takes_the_ledger(plan):
         wanted += [entry for entry in of_plan(plan) if entry.kind == "rectify_ledger"]
     compare_copies(watched().filter(plan=plan, key__in=[entry.key for entry in wanted]))
-    file_drafts(plan, to_be_filed(plan, wanted), by, beside_finals=True)
     kinds = {"kind__in": [entry.kind for entry in wanted], "uploaded": False}
 
     def filed() -> list[Paper]:
         papers = [*filed_papers(plan, assessment=assessment, **kinds), *filed_papers(plan, assessment=None, **kinds)]
         return list({paper.file_name: paper for paper in papers_in(papers)}.values())
 
-    if _was_filed_with_pdfs(plan):
-        file_pdfs(plan, filed(), by, lambda done: progress(done, len(wanted) + 1))
+    with filing_together():
+        file_drafts(plan, to_be_filed(plan, wanted), by, beside_finals=True)
+        if _was_filed_with_pdfs(plan):
+            file_pdfs(plan, filed(), by, lambda done: progress(done, len(wanted) + 1))
     last = {paper.file_name: paper for paper in filed()}
     # the PDF of an earlier making would contradict the Word file
     return [paper for name, paper in last.items() if paper.pk >= last.get(f"{name[:-4]}.docx", paper).pk]
@@ -218,12 +250,14 @@ def _takes_the_ledger(plan: Plan) -> bool:
     return not (waiting.exists() or Item.objects.filter(assessment__plan=plan).exclude(state__in=DONE).exists())
 
 
-def supplement_rectification(*, assessment: Assessment, papers: Sequence[Paper], by: Membership) -> None:
-    """Seal what `file_rectification` returned, with the deputy's evidence, unless all of it is sealed already."""
+def supplement_rectification(assessment: Assessment, watch: Watch, progress: Progress) -> Write | None:
+    """Prepare the supplement of a deputy's rectification papers and evidence, unless all of it is sealed already."""
+    papers = _file_rectification(assessment, progress)
     attached = [each for each in attachments(assessment.plan, assessment) if each.kind in RECTIFICATION_PAPERS]
     reason = f"整改材料（{assessment.subject.name}）"
     if attached or any(paper.pending for paper in papers):
-        file_supplement(plan=assessment.plan, papers=papers, attached=attached, reason=reason, by=by)
+        return prepare_supplement(assessment.plan, watch, reason, papers, attached)
+    return None
 
 
 # -- A supplement that was sealed by mistake, and a report upward that was never sent.

@@ -14,7 +14,7 @@ from documents.facts import KINDS
 from evaluation.cycle.archive.bundles.attachments import Attachment
 from evaluation.cycle.archive.bundles.of_record import name_in_bundle
 from evaluation.cycle.archive.bundles.retention import is_destroyed
-from evaluation.cycle.archive.bundles.writing import digests_in, save_sealed
+from evaluation.cycle.archive.bundles.writing import digests_in, store_sealed
 from evaluation.cycle.archive.errors import BundleDamaged
 from evaluation.cycle.archive.models import Bundle, Paper, Supplement
 from evaluation.cycle.plan.models import Plan
@@ -78,5 +78,6 @@ def _replace(plan: Plan, row: Bundle | Supplement, destroyed: list[str]) -> None
     storage, former_name = row.file.storage, row.file.name
     with storage.open(former_name) as earlier, tempfile.TemporaryFile() as out:
         successor = cast("BinaryIO", out)
-        save_sealed(row, plan, successor, write_successor(successor, cast("BinaryIO", earlier), destroyed))
+        store_sealed(row, plan, successor, write_successor(successor, cast("BinaryIO", earlier), destroyed))
+    row.save()
     transaction.on_commit(partial(storage.delete, former_name))

@@ -23,7 +23,10 @@ from evaluation.cycle.plan.models import Plan
 def write_to(
     row: Bundle | Supplement, plan: Plan, entries: Iterable[BundleEntry], index: Iterable[IndexRow], **naming: Any
 ) -> None:
-    """Save the row with its file, size and digest. `naming`: the fields of `BundleMeta` that name an earlier bundle."""
+    """Store the file, and give the row its name, size and digest. The caller saves the row.
+
+    `naming`: the fields of `BundleMeta` that name an earlier bundle.
+    """
     log_seal = plan.congress.log_seals.last()
     why_no_pdf = f"封存时本机{lack}，无法生成 PDF。" if (lack := why_no_archival_pdf()) else ""
     if plan.papers.filter(uploaded=True).exists():
@@ -41,14 +44,13 @@ def write_to(
     with tempfile.TemporaryFile() as out:
         named = (replace(entry, subjects=plan.subjects) for entry in entries)
         file = cast("BinaryIO", out)
-        save_sealed(row, plan, file, write_bundle(file, named, index, meta))
+        store_sealed(row, plan, file, write_bundle(file, named, index, meta))
 
 
-def save_sealed(row: Bundle | Supplement, plan: Plan, file: BinaryIO, sealed: Sealed) -> None:
+def store_sealed(row: Bundle | Supplement, plan: Plan, file: BinaryIO, sealed: Sealed) -> None:
     file.seek(0)
     row.sha256, row.size = sealed.sha256, sealed.size
     row.file.save(f"{plan.code}-{sealed.sha256[:16]}.zip", File(file), save=False)
-    row.save()
 
 
 def digests_in(row: Bundle | Supplement) -> dict[str, str]:

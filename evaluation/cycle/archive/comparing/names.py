@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 
 from documents.finals.changes import plain
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.roster.models import Congress, DeputyGroup, Mandate
 from evaluation.base.roster.office import congress_itself, facts_of_office, place_of
 
@@ -11,6 +12,7 @@ Names = dict[str, str]  # a name as `plain` writes it, and what it stands for in
 _THE_OFFICE = "〈本单位〉"
 
 
+@once_per_page
 def present_names(congress: Congress) -> Names:
     """Return today's names. A namesake's post stands for nothing, since a paper may give it as the mark."""
     office = facts_of_office(congress, 0)
@@ -26,8 +28,12 @@ def present_names(congress: Congress) -> Names:
 
 def names_in(lines: Iterable[str], congress: Congress) -> Names:
     """Return those of today's names that occur in these lines."""
+    return occurring(present_names(congress), lines)
+
+
+def occurring(names: Names, lines: Iterable[str]) -> Names:
     text = "\n".join(map(plain, lines))
-    return {name: meaning for name, meaning in present_names(congress).items() if name in text}
+    return {name: meaning for name, meaning in names.items() if name in text}
 
 
 def with_former_names(lines: Sequence[str], former: Sequence[str], names: Mapping[str, str]) -> list[str]:

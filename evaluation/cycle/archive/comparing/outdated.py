@@ -88,9 +88,13 @@ def entry_of(copy: KeptCopy) -> Entry | None:
 
 
 def present_lines(copy: KeptCopy) -> list[str]:
-    """Return the paper's current text. For a sent or signed copy, a line that differs only in a name is unchanged."""
+    """Return the paper's current text. It is empty if the paper can no longer be made."""
     entry = entry_of(copy)
-    lines = lines_of(entry.facts()) if entry else []
+    return with_its_names(copy, lines_of(entry.facts()) if entry else [])
+
+
+def with_its_names(copy: KeptCopy, lines: list[str]) -> list[str]:
+    """Return the text with the line of a sent or signed copy in the place of each that differs only in a name."""
     if not (copy.is_sent or copy.is_final) or lines == copy.lines:
         return lines
     return with_former_names(lines, copy.lines, copy.names | present_names(congress_of(copy.holder)))

@@ -1,5 +1,8 @@
 """The papers that belong to no plan are kept, or released, within the action that makes their subject final."""
 
+from functools import partial
+
+from evaluation.base.core.building import outside_the_write
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.cycle.archive.actions.copies import note_download
 from evaluation.cycle.archive.actions.final_copies import keep_final_papers
@@ -9,9 +12,12 @@ from evaluation.cycle.archive.letters.issuing import final_copy
 
 
 def keep_after_action(by: Membership, action: str, **_kwargs: object) -> None:
-    """Listens to the log. A plan's papers may be hundreds, and are left to the job that compares them."""
+    """Listens to the log. A plan's papers may be hundreds, and are left to the job that compares them.
+
+    Where a job does the action, the paper is made after the job's transaction.
+    """
     if any(action in papers.after for papers in FINAL_OFFICE_PAPERS.values()):
-        keep_final_papers(by.congress)
+        outside_the_write(partial(keep_final_papers, by.congress))
 
 
 def kept_file(congress: Congress, key: str) -> tuple[str, bytes] | None:

@@ -79,9 +79,10 @@ def compare_papers(plan: Plan, assessment: int = 0) -> None:
 
     A city has too many drafts about deputies to make them after every action; they are made again before sealing.
     """
+    just_made = Q(pk__gt=plan.copies_kept.values_list("pk", flat=True).last() or 0, edition=edition())
     keep_final_papers(plan)
     in_reach = Q(assessment=None) | Q(assessment=assessment)
-    compare_copies(watched().filter(in_reach if assessment else Q(), plan=plan))
+    compare_copies(watched().filter(in_reach if assessment else Q(), plan=plan).exclude(just_made))
     if asked := list(plan.copies_kept.filter(is_sent=True).exclude(outdated_digest="").values_list("pk", flat=True)):
         with transaction.atomic():
             todos.refresh(KeptCopy, asked)  # their meeting may have begun

@@ -38,6 +38,7 @@ from evaluation.work.duty.models import Record
 
 Progress = Callable[[int, int], object]  # is told how many deputies are counted, and of how many
 AT_ONCE = 200  # deputies in one transaction
+IN_A_JOB = 50  # the same where nobody waits for the count, but a ballot may wait for the transaction
 WHILE_WAITING = 600  # deputies; any county
 MOST_NAMED = 5
 COLUMNS = (
@@ -87,19 +88,26 @@ def _silently(_done: int, _of: int) -> None:
 def count_year(congress: Congress, year: int, progress: Progress = _silently) -> int:
     """Bring the ledger of a year up to date; return how many entries were added. Without a table, only totals do."""
     table = _counting_table(congress, year)
-    return _count_all(congress, year, table, sources_of(congress.pk, year), progress) if table else 0
+    return _count_all(congress, year, table, sources_of(congress.pk, year), progress, IN_A_JOB) if table else 0
 
 
-def _count_all(congress: Congress, year: int, table: PointsTable, sources: str, progress: Progress = _silently) -> int:
+def _count_all(
+    congress: Congress,
+    year: int,
+    table: PointsTable,
+    sources: str,
+    progress: Progress = _silently,
+    at_once: int = AT_ONCE,
+) -> int:
     """Count everybody's year. `sources` must have been read before, so that a change meanwhile is noticed."""
     everybody, not_held = _held_and_not(congress, year)
     began = {"counted_at": timezone.now(), "sources": sources}
     added, asking = _clear(congress, year, table, not_held), set[int]()
-    for start in range(0, len(everybody), AT_ONCE):
+    for start in range(0, len(everybody), at_once):
         with transaction.atomic():
-            batch = _count(congress, year, table, everybody[start : start + AT_ONCE])
+            batch = _count(congress, year, table, everybody[start : start + at_once])
         added, asking = added + batch.entries, asking | batch.asking
-        progress(min(start + AT_ONCE, len(everybody)), len(everybody))
+        progress(min(start + at_once, len(everybody)), len(everybody))
     with transaction.atomic():
         ask_only_about(congress.pk, year, asking)
     YearCount.objects.update_or_create(congress=congress, year=year, defaults=began)

@@ -91,8 +91,8 @@ def test_the_chair_greets_the_body_that_evaluates(organiser, greeted):
 
 @pytest.mark.slow
 def test_the_bundle_of_a_unit_has_no_folder_of_duty_reports(insider):
-    plan, bundle = running_review(insider), Bundle()
-    bundle.plan, bundle.save = plan, lambda: None
+    plan = running_review(insider)
+    bundle = Bundle(plan=plan)
     write_to(bundle, plan, [BundleEntry.of(Folder.REPORT, "镇水利站.docx", b"word")], [])
     with bundle.file.open("rb") as file, ZipFile(file) as sealed:
         assert "02-工作报告/镇水利站.docx" in sealed.namelist()

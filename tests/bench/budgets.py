@@ -13,5 +13,6 @@ PAGE_QUERIES = 25  # a query for each row would be far more
 TENFOLD = 10  # time and memory of an import or an archive at ten times the size
 MOST_MEGABYTES = 500  # of the same
 COPY_DELAY_SECONDS = 1  # of any page, while a laptop makes the daily copy of a county's data
+BALLOT_WAIT_SECONDS = 1  # for SQLite's write lock, beside any background job
 IDLE_MEGABYTES = 350
 FIRST_START = 3.5  # to the first page: the first start with the demonstration ÷ a later one

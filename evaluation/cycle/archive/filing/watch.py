@@ -13,7 +13,6 @@ from evaluation.base.core.undoing.way_back import UNCHANGING
 from evaluation.base.roster.models import Congress
 from evaluation.cycle.archive.filing.register import lock_holder
 from evaluation.cycle.archive.models import Holder
-from evaluation.cycle.archive.transitions import FILE_PAPER
 from evaluation.cycle.plan.models import Plan
 
 LOOK_BACK = 100  # events. PostgreSQL may commit one after others that have higher numbers.
@@ -39,7 +38,7 @@ class Watch:
 def _events_from_now(holder: Holder) -> QuerySet[AuditEvent]:
     events = AuditEvent.objects.filter(congress=holder.congress_id if isinstance(holder, Plan) else holder.pk)
     since = events.order_by("-pk").values_list("pk", flat=True)[LOOK_BACK:].first() or 0
-    harmless = Q(action__in={*UNCHANGING, FILE_PAPER.name})
+    harmless = Q(action__in={*UNCHANGING, "archive.file_paper"})
     for app in BESIDE_A_PLAN if isinstance(holder, Plan) else ():
         harmless |= Q(action__startswith=f"{app}.")
     return events.filter(~harmless, pk__gt=since)

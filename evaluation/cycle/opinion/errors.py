@@ -124,30 +124,6 @@ class TitleMissing(Refusal):
     now = _("Enter one sentence that says what its opinions have in common.")
 
 
-class NoneTicked(Refusal):
-    code = "opinion.none_ticked"
-    status = 422
-    what = _("Nothing was saved.")
-    why = _("This button works on ticked opinions, and none is ticked.")
-    now = _("Tick one or more opinions, then select the button again.")
-
-
-class GroupMissing(Refusal):
-    code = "opinion.group_missing"
-    status = 422
-    what = _("Nothing was saved.")
-    why = _("No group was chosen to move the opinions to.")
-    now = _("Choose a group from the list, or use the button below a group.")
-
-
-class DifferentDeputies(Refusal):
-    code = "opinion.different_deputies"
-    status = 422
-    what = _("Nothing was saved.")
-    why = _("A group holds opinions about one deputy, and these are about several.")
-    now = _("Tick only opinions that stand under the same name.")
-
-
 class ReasonMissing(Refusal):
     code = "opinion.reason_missing"
     status = 422
@@ -161,13 +137,6 @@ class CarriesItem(Refusal):
     what = _("Nothing was saved.")
     why = _("The rectification of its group is linked to a ticked opinion, and would move with it.")
     now = _("Move the whole group, or take the opinion out of its group and check the rectification list.")
-
-
-class NotChecked(Refusal):
-    code = "opinion.not_checked"
-    what = _("This wording is only a proposal.")
-    why = _("What is left after masking can still tell who spoke.")
-    now = _("Change it, or tick the box under it.")
 
 
 class BuiltOn(Refusal):

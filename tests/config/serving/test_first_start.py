@@ -114,7 +114,7 @@ def test_the_command_alone_lists_the_commands_of_an_office(capsys, arguments):
     command.run(["duty-evaluation", *arguments])
     listed = {line.split()[0] for line in capsys.readouterr().out.splitlines() if line.startswith("  ")}
     ours = {name for name, app in get_commands().items() if app.startswith(("config", "workflows", "evalu", "voting"))}
-    assert listed == ours - {"migrate", "finish_restore", "copy_at_stop", "found_congress"}
+    assert listed == ours - {"migrate", "finish_restore", "copy_at_stop"}
 
 
 @pytest.fixture

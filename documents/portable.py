@@ -255,10 +255,3 @@ def without_quick_edit() -> Iterator[None]:
     finally:
         if is_console:
             kernel.SetConsoleMode(console, mode.value)
-
-
-def interface_address(asked: int, number: int, packed: bytes) -> bytes:
-    """The system's answer about a network interface. Raises OSError for one without an address, and on Windows."""
-    if not UNIX:
-        raise OSError
-    return fcntl.ioctl(asked, number, packed)

@@ -2,14 +2,12 @@
 
 import ipaddress
 import socket
-import struct
 from collections.abc import Iterator
 
-from documents.portable import interface_address
+import ifaddr
 
 THIS_COMPUTER = frozenset({"127.0.0.1", "localhost", "::1"})
 ANYWHERE = frozenset({"0.0.0.0", "::"})  # noqa: S104 - only compared with
-ASK_FOR_ADDRESS = 0x8915  # SIOCGIFADDR of Linux (Debian, Kylin, UOS)
 
 
 def own_addresses() -> list[str]:
@@ -20,7 +18,7 @@ def own_addresses() -> list[str]:
 
 
 def by_name() -> Iterator[str]:
-    """Yield the addresses that the host name resolves to. On Windows these are all of the computer's addresses."""
+    """Yield the addresses that the host name resolves to, which a service that may not list interfaces also gets."""
     try:
         resolved = socket.getaddrinfo(socket.gethostname(), None, socket.AF_INET)
     except OSError:
@@ -29,23 +27,18 @@ def by_name() -> Iterator[str]:
 
 
 def by_interface() -> Iterator[str]:
-    """Yield the address of each network interface. Windows yields none."""
+    """Yield the address of each network interface."""
     return (address for _name, address in interfaces())
 
 
-def interfaces() -> Iterator[tuple[str, str]]:
-    """Yield the name and the address of each network interface. Windows yields none."""
+def interfaces() -> list[tuple[str, str]]:
+    """Return the name and the IPv4 address of each network interface."""
     try:
-        numbered = socket.if_nameindex()
+        adapters = ifaddr.get_adapters()
     except OSError:  # a service may be denied the list
-        return
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as asked:
-        for _number, name in numbered:
-            try:
-                answer = interface_address(asked.fileno(), ASK_FOR_ADDRESS, struct.pack("256s", name.encode()[:15]))
-            except OSError:  # an interface without an address
-                continue
-            yield name, socket.inet_ntoa(answer[20:24])
+        return []
+    listed = [(adapter.name, ip.ip) for adapter in adapters for ip in adapter.ips if isinstance(ip.ip, str)]
+    return [(name, address) for name, address in listed if is_own(address)]  # Windows also lists unplugged ones
 
 
 def is_own(address: str) -> bool:

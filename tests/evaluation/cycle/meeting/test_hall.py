@@ -15,6 +15,7 @@ from django.core.management import call_command
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
+from ifaddr import IP, Adapter
 
 from evaluation.base.core.installation import addresses, phone_access, wake_lock
 from evaluation.base.core.installation.addresses import own_addresses
@@ -42,8 +43,16 @@ def test_without_a_network_there_are_none(monkeypatch: pytest.MonkeyPatch) -> No
 
 def test_a_system_that_lists_no_interfaces_still_has_the_addresses_of_its_name(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(addresses, "by_name", lambda: ["192.168.1.5"])
-    monkeypatch.setattr("socket.if_nameindex", Mock(side_effect=OSError))
+    monkeypatch.setattr("ifaddr.get_adapters", Mock(side_effect=OSError))
     assert own_addresses() == ["192.168.1.5"]
+
+
+def test_an_interface_counts_with_each_ipv4_address_that_is_in_use(monkeypatch: pytest.MonkeyPatch) -> None:
+    wireless = [IP("192.168.1.5", 24, "wlan0"), IP(("fe80::1", 0, 3), 64, "wlan0"), IP("10.0.0.7", 8, "wlan0")]
+    adapters = [Adapter("wlan0", "wlan0", wireless), Adapter("unplugged", "", [IP("169.254.3.4", 16, "")])]
+    monkeypatch.setattr("ifaddr.get_adapters", lambda: adapters)
+    monkeypatch.setattr(addresses, "is_own", lambda address: address != "169.254.3.4")
+    assert list(addresses.interfaces()) == [("wlan0", "192.168.1.5"), ("wlan0", "10.0.0.7")]
 
 
 @pytest.mark.parametrize(

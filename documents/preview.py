@@ -3,10 +3,6 @@
 import io
 from dataclasses import dataclass
 
-import docx
-from docx.enum.text import WD_ALIGN_PARAGRAPH
-from docx.table import Table
-
 
 @dataclass(frozen=True, slots=True)
 class PreviewBlock:
@@ -19,6 +15,10 @@ class PreviewBlock:
 
 def preview_of(word: bytes) -> list[PreviewBlock]:
     """The body in reading order, without empty paragraphs."""
+    import docx  # noqa: PLC0415 - large, and seldom needed
+    from docx.enum.text import WD_ALIGN_PARAGRAPH  # noqa: PLC0415
+    from docx.table import Table  # noqa: PLC0415
+
     blocks = []
     for part in docx.Document(io.BytesIO(word)).iter_inner_content():
         if isinstance(part, Table):

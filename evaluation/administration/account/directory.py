@@ -7,11 +7,10 @@ from urllib.parse import urlsplit
 import jwt
 import requests
 from django.conf import settings
-from django.contrib.auth.decorators import login_not_required
 from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
 from django.core.exceptions import SuspiciousOperation
 from django.db.models import QuerySet
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from mozilla_django_oidc.auth import OIDCAuthenticationBackend
@@ -106,20 +105,3 @@ class CallbackView(OIDCAuthenticationCallbackView):  # type: ignore[misc]  # as 
         response: HttpResponseBase = super().login_success()
         password_typed(self.request)
         return response
-
-
-@login_not_required
-def ask_directory(request: HttpRequest) -> HttpResponseBase:
-    return _answer(SignInRequestView, request)
-
-
-@login_not_required
-def back_from_directory(request: HttpRequest) -> HttpResponseBase:
-    return _answer(CallbackView, request)
-
-
-def _answer(view: Any, request: HttpRequest) -> HttpResponseBase:
-    if not settings.OIDC_RP_CLIENT_ID:
-        raise Http404
-    response: HttpResponseBase = view.as_view()(request)
-    return response

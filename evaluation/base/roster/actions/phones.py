@@ -5,7 +5,6 @@ from functools import partial
 from django.db import transaction
 
 from evaluation.base.core.installation import hall_certificate, phone_access
-from evaluation.base.core.installation.self_signing import make_hall_certificate
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.transitions import OPEN_TO_PHONES, SET_HALL_CERTIFICATE
@@ -24,6 +23,8 @@ def open_to_phones(*, congress: Congress, opening: phone_access.Opening | None, 
 @action(SET_HALL_CERTIFICATE)
 def set_hall_certificate(*, congress: Congress, active: bool, by: Membership) -> Logged[Congress]:
     """Make the certificate with which phone access answers by https, or remove it."""
+    from evaluation.base.core.installation.self_signing import make_hall_certificate  # noqa: PLC0415 - seldom needed
+
     make = partial(make_hall_certificate, [*phone_access.network_addresses(), "127.0.0.1"])
     transaction.on_commit(make if active else hall_certificate.remove)
     return Logged(congress, {"active": active})

@@ -2,6 +2,7 @@ from django.apps import AppConfig
 from django.db.backends.signals import connection_created
 from django.utils.module_loading import autodiscover_modules
 
+import config.celery  # noqa: F401 - the application through which jobs are sent
 from config.options.databases import tune_planner
 from documents.forms.signals import form_saved
 from evaluation.base.core.signals import event_logged

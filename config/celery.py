@@ -1,15 +1,8 @@
-"""The Celery application: `celery -A config worker`. Its clock is config/beat.py.
-
-`folder://` is the broker without a server; see config/background/folder_broker.py.
-"""
-
-import os
+"""The Celery application: `celery -A config worker`. Its clock is config/beat.py; `serve` has config/worker.py."""
 
 from celery import Celery
-from kombu.transport import TRANSPORT_ALIASES
 
-os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
-TRANSPORT_ALIASES["folder"] = "config.background.folder_broker:Transport"
+import config.background.folder_broker  # noqa: F401 - registers folder://
 
 app = Celery("duty")
 app.config_from_object("django.conf:settings", namespace="CELERY")

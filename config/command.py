@@ -1,7 +1,6 @@
 """The command `duty-evaluation`, which is also `manage.py` and `python -m config`."""
 
 import io
-import os
 import sys
 from pathlib import Path
 
@@ -22,7 +21,6 @@ OLD_DATABASE = (
 
 def run(arguments: list[str]) -> None:
     """`arguments`: as in sys.argv."""
-    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(errors="backslashreplace")  # output without Chinese must not cost a key shown once
     if arguments[1:] in ([], ["help"], ["--help"], ["-h"]):

@@ -13,7 +13,7 @@ from pathlib import Path
 from queue import Empty
 from typing import Any
 
-from kombu.transport import filesystem
+from kombu.transport import TRANSPORT_ALIASES, filesystem
 from kombu.utils.encoding import bytes_to_str, str_to_bytes
 from kombu.utils.json import dumps, loads
 
@@ -51,14 +51,4 @@ class Transport(filesystem.Transport):
     Channel = Channel
 
 
-def options(folder: Path) -> dict[str, str | float]:
-    """Transport options for a broker in this folder, which is made."""
-    messages, control = folder / "messages", folder / "control"
-    for part in (messages, control):
-        part.mkdir(parents=True, exist_ok=True)
-    return {
-        "data_folder_in": os.fspath(messages),
-        "data_folder_out": os.fspath(messages),
-        "control_folder": os.fspath(control),
-        "polling_interval": 0.05,  # seconds; an idle worker looks twenty times a second, which costs next to nothing
-    }
+TRANSPORT_ALIASES["folder"] = f"{__name__}:Transport"

@@ -1,12 +1,11 @@
 """Settings of the background work: which broker carries the queue, and how often the sweeper comes."""
 
+import os
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
 import environ
-
-from config.background import folder_broker
 
 EMBEDDED = "folder://localhost"  # needs no server
 QUEUES = ("sweep", "jobs", "bulk", "outgoing")
@@ -15,7 +14,7 @@ QUEUES = ("sweep", "jobs", "bulk", "outgoing")
 def celery_settings(env: environ.Env, data: Path, broker: str, secret: str) -> dict[str, Any]:
     """CELERY_* settings for this broker; the embedded one lives in a folder of the data folder."""
     if broker == EMBEDDED:
-        transport: dict[str, Any] = dict(folder_broker.options(data / "queue"))
+        transport: dict[str, Any] = dict(folder_options(data / "queue"))
     else:
         # a page must not wait for a broker that is down: the row is written, the sweeper queues it
         transport = {"socket_connect_timeout": 2, "socket_timeout": 10} if broker.startswith("redis") else {}
@@ -45,4 +44,17 @@ def celery_settings(env: environ.Env, data: Path, broker: str, secret: str) -> d
             # sweeps that nobody fetched must not pile up; a minute, because the clocks of two machines may differ
             "sweep": {"task": "jobs.sweep", "schedule": every, "options": {"queue": "sweep", "expires": every + 60}},
         },
+    }
+
+
+def folder_options(folder: Path) -> dict[str, str | float]:
+    """Transport options for a broker in this folder, which is made."""
+    messages, control = folder / "messages", folder / "control"
+    for part in (messages, control):
+        part.mkdir(parents=True, exist_ok=True)
+    return {
+        "data_folder_in": os.fspath(messages),
+        "data_folder_out": os.fspath(messages),
+        "control_folder": os.fspath(control),
+        "polling_interval": 0.05,  # seconds; an idle worker looks twenty times a second, which costs next to nothing
     }

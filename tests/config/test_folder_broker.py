@@ -7,6 +7,7 @@ import pytest
 from kombu import Connection
 
 from config.background import folder_broker
+from config.background.settings import folder_options
 
 
 def refuse(*_args, **_more):
@@ -15,7 +16,7 @@ def refuse(*_args, **_more):
 
 @pytest.fixture
 def channel(tmp_path):
-    with Connection(transport=folder_broker.Transport, transport_options=folder_broker.options(tmp_path)) as connection:
+    with Connection(transport=folder_broker.Transport, transport_options=folder_options(tmp_path)) as connection:
         channel = connection.channel()
         channel._put("sweep", {"body": "ring"})
         yield channel

@@ -4,8 +4,8 @@ import runpy
 
 import pytest
 
-from config import celery_app
 from config.background.settings import QUEUES
+from config.celery import app as celery_app
 from tests.once import ROOT
 from tests.upgrade.offered import offered
 from tests.upgrade.stored import RELEASES

@@ -13,6 +13,7 @@ from config.backups import copies
 from config.backups import file as backup
 from config.backups.checksums import ASIDE
 from config.backups.errors import DatabaseDamaged
+from config.backups.integrity import check_integrity
 from config.backups.notes import copies_folder
 from config.backups.rebuilding import rebuild_database
 from config.upgrading import refuse_unknown_data
@@ -31,7 +32,7 @@ def find_damage() -> str:
     if not file.exists() or not file.stat().st_size:
         return EMPTY if _has_files_of_an_office() else ""
     try:
-        backup.check_integrity()
+        check_integrity()
     except DatabaseDamaged as error:
         return str(error.facts["detail"])
     # a demonstration that was killed before its first office was saved begins anew

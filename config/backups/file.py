@@ -7,7 +7,6 @@ The keys of open votes are never in it: an old copy could open a sealed ballot b
 import gzip
 import os
 import shutil
-import sqlite3
 import subprocess
 import tarfile
 from collections.abc import Callable, Iterator
@@ -22,16 +21,16 @@ from django.conf import settings
 from django.core.files import File
 from django.core.files.storage import default_storage
 from django.core.management import CommandError
-from django.db import DatabaseError, connection, connections
+from django.db import connection, connections
 
 from config.backups import notes, transfer
-from config.backups.errors import DatabaseDamaged
+from config.backups.integrity import check_integrity, refusing_damage
 from config.backups.transfer import referenced_files
 from config.backups.working import part_of, put_in_place, working_folder
 from config.options import secret_key
 from documents.forms import kept_uploads
 from documents.portable import write_whole
-from evaluation.base.core.installation import damage, demonstration
+from evaluation.base.core.installation import demonstration
 from evaluation.base.roster.models import Congress
 
 PUBLIC_KEY = Path(settings.DATA_DIR) / "backup.key"
@@ -254,39 +253,13 @@ def save_database(folder: Path) -> Path:
 
 
 def _copy_and_check(copy: Path) -> None:
-    with _refusing_damage(), connection.cursor() as cursor:
+    with refusing_damage(), connection.cursor() as cursor:
         cursor.execute("VACUUM INTO %s", [str(copy)])  # without what was deleted
         cursor.execute("ATTACH %s AS saved", [str(copy)])
         try:
             check_integrity("saved")
         finally:
             cursor.execute("DETACH saved")
-
-
-def check_integrity(schema: str = "main") -> None:
-    """Check a SQLite database on Django's connection, which has the functions that constraints use.
-
-    Raises DatabaseDamaged.
-    """
-    with _refusing_damage(), connection.cursor() as cursor:
-        verdict = str(cursor.execute(f"PRAGMA {schema}.integrity_check(1)").fetchall()[0][0])
-    if verdict != "ok":
-        raise _damaged(verdict)
-
-
-@contextmanager
-def _refusing_damage() -> Iterator[None]:
-    try:
-        yield
-    except (DatabaseError, sqlite3.DatabaseError) as error:
-        if not damage.is_damage(error):
-            raise
-        raise _damaged(str(error)) from error
-
-
-def _damaged(detail: str) -> DatabaseDamaged:
-    damage.mark(detail)
-    return DatabaseDamaged(detail=detail)
 
 
 def _load_database(folder: Path) -> None:

@@ -15,6 +15,7 @@ from config.background.settings import EMBEDDED
 from documents.portable import is_open_to_all
 from evaluation.base.core.calendar import missing_year
 
+CONFIGURATION = "configuration"  # the tag of the checks that need no app
 IDLE_HABIT = 30  # minutes; what assessors of level 2 accept (see config/options/security.py)
 FAILURES_HABIT = 5
 
@@ -136,13 +137,17 @@ CHECKS: tuple[Callable[[], Iterable[CheckMessage]], ...] = (
     _openness,
     _mail,
     _review,
-    _holidays,
     _keys,
     _log_file,
 )
 
 
-@register
+@register(CONFIGURATION)
 def configuration(app_configs: Any = None, **_kwargs: Any) -> list[CheckMessage]:
-    """All messages about the configuration."""
+    """All messages about the settings and the files that they name."""
     return [] if app_configs else [message for check in CHECKS for message in check()]
+
+
+@register
+def calendar(app_configs: Any = None, **_kwargs: Any) -> list[CheckMessage]:
+    return [] if app_configs else list(_holidays())

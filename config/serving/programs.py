@@ -1,33 +1,41 @@
-"""The command lines of the site's programs: the same on a laptop and, run one by one, on servers."""
+"""The command lines of the site's programs. That of the web server is the same on a laptop and on servers."""
 
+import json
 import os
 import sys
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from django.core.management import CommandError
 
-from config.background.settings import QUEUES
-from documents.portable import UNIX, locked
+from documents.portable import UNIX, locked, write_whole
 
 # not only PYTHONUTF8: in the portable folder granian's worker ignores the environment, and would read files as GBK
 PYTHON = (sys.executable, "-X", "utf8")
-CELERY = (*PYTHON, "-m", "celery", "--quiet", "-A")
+WORKER = (*PYTHON, "-m", "config.worker")
 THREADS = 16  # of all processes of the web server together
 # that may wait to be accepted or answered: a phone opens up to six to load the ballot
 CONNECTIONS = 4096
+# variables by which `serve` asks the web server for a `Prepared`: the file to write, and the address to name in it
+ANSWER, ADDRESS = "SERVE_ANSWER", "SERVE_ADDRESS"
 
 
 @dataclass(frozen=True)
 class Prepared:
-    """What `prepare_site` tells `serve`; the words are in the language of the terminal."""
+    """What `prepare_site` or the web server tells `serve`; the words are in the language of the terminal."""
 
     first_page: str
     greeting: str
     farewell: str
-    is_demo: bool
+
+    @classmethod
+    def read(cls, file: Path) -> Prepared:
+        return cls(**json.loads(file.read_bytes()))
+
+    def write(self, file: Path) -> None:
+        write_whole(file, json.dumps(asdict(self)).encode())
 
 
 @dataclass(frozen=True)
@@ -59,17 +67,6 @@ class Web:
         if self.certificate:
             line += ["--ssl-certificate", self.certificate, "--ssl-keyfile", self.key]
         return [*line, "config.wsgi:application"]
-
-
-def worker() -> list[str]:
-    """Threads: the work waits for files and other programs, and one process is enough for SQLite."""
-    line = [*CELERY, "config", "worker", "--pool", "threads", "--concurrency", "4", "--queues", ",".join(QUEUES)]
-    return [*line, "--without-gossip", "--without-mingle", "--without-heartbeat", "--loglevel", "WARNING"]
-
-
-def beat() -> list[str]:
-    """One is enough; a second one only causes more sweeps."""
-    return [*CELERY, "config.beat", "beat", "--pidfile", "", "--loglevel", "WARNING"]
 
 
 def is_used(folder: Path) -> bool:

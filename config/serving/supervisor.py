@@ -93,8 +93,12 @@ class Supervisor:
                 with suppress(subprocess.TimeoutExpired):
                     process.popen.wait(timeout=PATIENCE)
         self.end(name)
-        self.processes = [*(process for process in self.processes if process.name != name), *successors]
-        for process in successors:
+        self.processes = [process for process in self.processes if process.name != name]
+        self.add(successors)
+
+    def add(self, processes: Sequence[Process]) -> None:
+        self.processes = [*self.processes, *processes]
+        for process in processes:
             process.start(self.environment)
 
     def _restart(self, process: Process) -> None:

@@ -31,10 +31,6 @@ SERVERS = Path(__file__).parents[2] / "deploy" / "servers"
 RUNNING = {
     "duty-pages": programs.Web().command(),
     "duty-vote": programs.Web(port=8001).command(),
-    "duty-worker": programs.worker(),
-    "duty-sender": programs.worker(),
-    "duty-beat": programs.beat(),
-    "duty-sweeper": programs.worker(),
 }
 
 
@@ -54,9 +50,17 @@ def test_a_unit_starts_its_program_with_the_options_of_the_laptop(unit: str) -> 
     assert {word for word in line if word.startswith("-")} == {word for word in options if word.startswith("-")}
 
 
+@pytest.mark.parametrize("unit", ["duty-worker", "duty-sender", "duty-sweeper"])
+def test_a_unit_starts_its_worker_with_the_options_of_the_laptop(unit: str) -> None:
+    options = {word for word in started_by(unit) if word.startswith("--")}
+    without = {f"--without-{chatter}" for chatter in ("gossip", "mingle", "heartbeat")}
+    assert options == {"--quiet", "--pool", "--concurrency", "--queues", "--loglevel", *without}
+
+
 def test_what_people_wait_for_shares_no_worker_with_bulk_work() -> None:
-    lines = started_by("duty-worker"), started_by("duty-sender"), started_by("duty-sweeper"), programs.worker()
-    worker, sender, sweeper, laptop = (set(line[line.index("--queues") + 1].split(",")) for line in lines)
+    lines = started_by("duty-worker"), started_by("duty-sender"), started_by("duty-sweeper")
+    worker, sender, sweeper = (set(line[line.index("--queues") + 1].split(",")) for line in lines)
+    laptop = set(app.amqp.queues.consume_from)  # its worker names none
     assert worker == {URGENT} == {app.conf.task_default_queue}
     assert sweeper == {app.conf.beat_schedule["sweep"]["options"]["queue"]} == laptop - worker - sender
     assert sender == {BULK, OUTGOING}

@@ -1,9 +1,10 @@
-"""What `serve` does before it starts the site. In a process of its own, which takes its memory along when it ends."""
+"""What `serve` does before it starts a site that is new or has changed.
 
-import json
+It has a process of its own, which takes its memory along when it ends.
+"""
+
 from argparse import SUPPRESS, ArgumentParser
-from contextlib import ExitStack, suppress
-from dataclasses import asdict
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
@@ -11,26 +12,16 @@ from django.conf import settings
 from django.core.management import CommandError, call_command
 from django.db import OperationalError, ProgrammingError, connection
 from django.db.migrations.loader import MigrationLoader
-from django.utils import translation
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_noop
 
-from config.background.settings import EMBEDDED
-from config.backups import copies, shelf
 from config.backups.damage import repair_if_damaged
-from config.backups.erasures import remember_erased
-from config.backups.repairing import repair_from_copies
 from config.backups.transfer import tables
 from config.backups.working import remove_remains
 from config.management.repairing import RepairingCommand
-from config.serving.programs import Prepared, only_program
+from config.serving import chores, greeting, readiness
+from config.serving.programs import only_program
 from config.upgrading import refuse_unknown_data, trial_version
 from evaluation.base.core.installation import damage, demonstration
-from evaluation.base.roster.accounts.demo_accounts import demo_accounts
-from evaluation.base.roster.actions.setting_up import set_up_path
 from evaluation.base.roster.models import Congress
-from workflows.management.commands.demo import account_lines
-from workflows.management.terminal import terminal_language
 
 RUNS = "The site runs on this data, so it is prepared already. / 网站正在运行，无需再作准备。"
 
@@ -69,76 +60,37 @@ class Command(RepairingCommand):
                 damage.clear_mark()
             elif not options["answer"]:
                 raise CommandError(damage.DAMAGED.format(detail=detail))
-            if not (is_stopped := detail or settings.SECRET_KEY_IS_LOST):
-                is_demo = self._prepare(demo=options["demo"], only="first" if options["answer"] else "")
+            if detail or settings.SECRET_KEY_IS_LOST:
+                if options["answer"]:
+                    _prepare_for_damage(detail)
+                    greeting.for_damage(options["address"]).write(options["answer"])
+                return
+            program = readiness.program_state()
+            is_demo = self._prepare(demo=options["demo"], only="first" if options["answer"] else "")
         if options["answer"]:
-            with translation.override(terminal_language()):
-                address = options["address"]
-                answer = _prepare_for_damage(address, detail) if is_stopped else _prepared(address, is_demo=is_demo)
-            options["answer"].write_text(json.dumps(asdict(answer)), encoding="ascii")
+            if not options["skip_checks"]:
+                readiness.note_as_prepared(program)
+            greeting.for_site(options["address"], is_demo=is_demo).write(options["answer"])
 
     def _prepare(self, *, demo: bool, only: str = "") -> bool:
         """Return whether the site has demonstration data. `only`: as the command `demo` takes it."""
         refuse_data_of_a_trial_version()
-        with copies.alone():
-            copies.delete_unused_files()  # of a copy that was killed
-            with suppress(OSError):  # on a full disk the site starts all the same, and tries again before each copy
-                if settings.KEEPS_COPIES:
-                    repair_from_copies()
+        chores.repair_files()
         call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
-        with suppress(OSError):  # only now, so that a refused upgrade changes nothing
-            shelf.claim_unmarked_names()
-        if settings.KEEPS_COPIES:
-            remember_erased()  # also those of earlier releases
+        chores.update_notes()  # only now, so that a refused upgrade changes nothing
         call_command("collectstatic", verbosity=0, interactive=False, clear=True)
         if is_demo := demo and _may_take_demo_data():
             call_command("demo", without_accounts=True, only=only)  # creates what is missing
-        if settings.CELERY_BROKER_URL == EMBEDDED:
-            # messages of an earlier run: the sweeper queues their jobs again
-            for message in (settings.DATA_DIR / "queue" / "messages").iterdir():
-                message.unlink()
+        chores.empty_queue()
         return is_demo
 
 
-def _prepare_for_damage(address: str, detail: str) -> Prepared:
+def _prepare_for_damage(detail: str) -> None:
     """The site starts with the one page that offers a restore. Without a `detail`, only the secret key is lost."""
     if detail:
         damage.mark_beyond_repair(detail)
     demonstration.mark_as_finished()
     call_command("collectstatic", verbosity=0, interactive=False, clear=True)
-    greeting = _both(gettext_noop("The data is damaged. Open %(page)s on this computer to restore it."), page=address)
-    farewell = _both(gettext_noop("Stopped. The data is kept."))
-    return Prepared(first_page=address, greeting=f"\n{greeting}", farewell=farewell, is_demo=False)
-
-
-def _prepared(address: str, *, is_demo: bool) -> Prepared:
-    page, lines = address, [address, ""]
-    if is_demo:
-        if demo_accounts():
-            lines += [
-                _both(gettext_noop("Start here: open this address on this computer and select “Take the tour”.")),
-                "",
-            ]
-        lines += [*account_lines(), ""]
-    if demonstration.is_unfinished():
-        lines += [
-            _both(gettext_noop("The other offices follow in a minute or two. The site shows how far they are.")),
-            "",
-        ]
-    lines.append(_both(gettext_noop("Data: %(folder)s. Ctrl-C stops everything."), folder=settings.DATA_DIR))
-    if not Congress.objects.exists():
-        page = f"{address}{set_up_path()}"
-        lines.append(_both(gettext_noop("Nothing is set up here yet. Open %(page)s in a browser."), page=page))
-    greeting = "".join(f"\n  {line}".rstrip(" ") for line in "\n".join(lines).split("\n"))
-    farewell = _both(gettext_noop("Stopped. The data is kept."))
-    return Prepared(first_page=page, greeting=greeting, farewell=farewell, is_demo=is_demo)
-
-
-def _both(message: str, **facts: object) -> str:
-    """In the terminal's language, then in Chinese: many computers of Chinese offices are set to English."""
-    own = _(message) % facts
-    with translation.override("zh-hans"):
-        return "\n".join(dict.fromkeys([own, _(message) % facts]))
 
 
 def _may_take_demo_data() -> bool:

@@ -1,10 +1,10 @@
 """`serve`: the whole site on one machine, with its background work. `make run` calls it.
 
-This process only watches others, so it imports no model: `prepare_site` does all that needs the database.
+This process only watches others, so it imports no model and opens no database. `prepare_site` runs first, unless
+`config.serving.readiness` finds that nothing has changed since it last did.
 """
 
 import errno
-import json
 import os
 import socket
 import subprocess
@@ -26,7 +26,7 @@ from config.places import ROOT
 from config.serving.markers import RUNS_AT, STOP, clear_markers, running_address
 from config.serving.phone_access import PhoneListener
 from config.serving.port import USUAL, free_port, remember_port
-from config.serving.programs import PYTHON, Prepared, Web, beat, is_used, only_program, worker
+from config.serving.programs import ADDRESS, ANSWER, PYTHON, WORKER, Prepared, Web, is_used, only_program
 from config.serving.supervisor import CannotKeepAlive, Process, Supervisor, guarded
 from documents.portable import without_quick_edit, write_whole
 from evaluation.base.core.installation import demonstration
@@ -105,20 +105,27 @@ class Command(BaseCommand):
             flags += ["--for-office" if options["without_demo"] else "--demo"]
             flags += [f"--pythonpath={Path(options['pythonpath']).absolute()}"] if options.get("pythonpath") else []
             finish_restore(asked)
-            prepared = prepare(asked, flags)
+            is_refused = options["without_demo"] and demonstration.is_demonstration()  # `prepare_site` says why
+            prepared = None if not is_refused and is_ready(asked) else prepare(asked, flags)
             if options["free_port"]:
                 remember_port(settings.DATA_DIR, asked.port, was_used=was_used)
-            if prepared.is_demo:
+            if demonstration.is_demonstration() and not options["without_demo"]:
                 os.environ.setdefault("PYTHONWARNINGS", ROOT_WARNING)
             self._serve(asked, prepared, browser=options["browser"])
 
-    def _serve(self, web: Web, prepared: Prepared, *, browser: bool) -> None:
+    def _serve(self, web: Web, prepared: Prepared | None, *, browser: bool) -> None:
+        """`prepared`: None if `prepare_site` was left out."""
         filling = demonstration.is_unfinished()
-        supervisor = Supervisor(processes_of(web, filling=filling), environment_of(web), self._print)
+        site, *background = processes_of(web, filling=filling)
+        supervisor = Supervisor([site], environment_of(web), self._print)
         phones = PhoneListener(web, environment_of(web), self._print, one_worker=_is_laptop())
-        supervisor.start()
         try:
-            if wait_until_it_answers(web, supervisor):
+            if prepared:
+                supervisor.start()
+            else:
+                prepared = start_with_chores(web, supervisor)
+            if prepared and wait_until_it_answers(web, supervisor):
+                supervisor.add(background)
                 _note_address(web)
                 self._print(prepared.greeting)
                 if browser:
@@ -143,7 +150,7 @@ class Command(BaseCommand):
             supervisor.stop()
             if _is_laptop() and not (filling or restore_waits()):
                 self._make_last_copy(web)
-            self._print(prepared.farewell)
+            self._print(prepared.farewell if prepared else INTERRUPTED)
 
     def _make_last_copy(self, web: Web) -> None:
         try:
@@ -156,12 +163,30 @@ class Command(BaseCommand):
         self.stdout.flush()
 
 
+def is_ready(web: Web) -> bool:
+    """Return whether the site can start as it is. Raises CommandError."""
+    return not _status_of(web, "config.serving.readiness")
+
+
+def start_with_chores(web: Web, supervisor: Supervisor) -> Prepared | None:
+    """Start the web server, and let it do the chores of a start. None if it was asked to stop before they were done.
+
+    Raises CannotKeepAlive.
+    """
+    with TemporaryDirectory(ignore_cleanup_errors=True) as folder:
+        answer = Path(folder) / "answer.json"
+        supervisor.environment |= {ANSWER: str(answer), ADDRESS: site_address(web)}
+        supervisor.start()
+        supervisor.watch(until=lambda: answer.exists() or _is_asked_to_stop())
+        return Prepared.read(answer) if answer.exists() else None
+
+
 def prepare(web: Web, flags: list[str]) -> Prepared:
     """Raises CommandError."""
     with TemporaryDirectory() as folder:
         answer = Path(folder) / "answer.json"
         _run(web, "prepare_site", f"--answer={answer}", f"--address={site_address(web)}", *flags)
-        return Prepared(**json.loads(answer.read_bytes()))
+        return Prepared.read(answer)
 
 
 def restore_waits() -> bool:
@@ -176,16 +201,20 @@ def finish_restore(web: Web) -> None:
 
 def _run(web: Web, *arguments: str) -> None:
     """One of our commands, in a process of its own. Raises CommandError."""
-    command = guarded([*PYTHON, "-m", "config", *arguments])
+    if _status_of(web, "config", *arguments):
+        raise CommandError(NOT_STARTED)
+
+
+def _status_of(web: Web, module: str, *arguments: str) -> int:
+    """Run a module to its end. Raises CommandError after a Ctrl-C."""
+    command = guarded([*PYTHON, "-m", module, *arguments])
     # with one of the three streams named, Windows hands on the other two, which may be pipes
     process = subprocess.Popen(command, cwd=ROOT, env=environment_of(web), stdin=subprocess.DEVNULL)  # noqa: S603
     try:
-        process.wait()
+        return process.wait()
     except KeyboardInterrupt:
         process.wait()  # it had the Ctrl-C, too, and may be putting back the data of an upgrade
         raise CommandError(INTERRUPTED) from None
-    if process.returncode:
-        raise CommandError(NOT_STARTED)
 
 
 def _has_changed(web: Web, phones: PhoneListener, *, filling: bool) -> bool:
@@ -217,7 +246,7 @@ def processes_of(web: Web, *, filling: bool = False) -> list[Process]:
     site = Process("web", web.command(one_worker=_is_laptop()))
     if filling:
         return [site, Process(FILLER, [*PYTHON, "-m", "config", "demo", "--only=rest", "--skip-checks"])]
-    return [site, Process("worker", worker()), Process("beat", beat())]
+    return [site, Process("worker", WORKER)]
 
 
 def environment_of(web: Web) -> dict[str, str]:

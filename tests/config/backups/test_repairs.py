@@ -15,6 +15,7 @@ from django.urls import reverse
 
 from config.backups import copies, erasures, keys, notes, rebuilding, routine, signs
 from config.backups import file as backup
+from config.backups.integrity import check_integrity
 from config.options import secret_key
 from evaluation.administration.log.models import LogSeal
 from evaluation.base.core.free_text.search import TextSearch, pairs_of
@@ -269,7 +270,7 @@ def test_a_vote_under_way_survives_a_damaged_index(people):
         index = cursor.execute("SELECT name FROM pragma_index_list('voting_credential')").fetchone()[0]
     overwrite_page(index)
     assert rebuilding.rebuild_database()
-    backup.check_integrity()
+    check_integrity()
     assert rows() == before
     for slip in room.slips[6:12]:
         room.cast(slip, "012")

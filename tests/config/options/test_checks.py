@@ -5,7 +5,7 @@ import time_machine
 from pytest_django import Settings
 
 from config.options import checks
-from config.options.checks import configuration
+from config.options.checks import calendar, configuration
 
 
 @pytest.fixture(autouse=True)
@@ -18,7 +18,7 @@ def sound(settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
 
 
 def ids() -> list[str | None]:
-    return [message.id for message in configuration()]
+    return [message.id for message in [*configuration(), *calendar()]]
 
 
 @time_machine.travel("2026-06-01")

@@ -12,6 +12,7 @@ from threading import Event
 from unittest.mock import patch
 
 import pytest
+from django.template.loader import get_template
 from django.urls import clear_url_caches, get_resolver
 
 from config.serving.programs import Web
@@ -50,6 +51,19 @@ def test_a_worker_has_its_views_before_it_listens(monkeypatch) -> None:
         runpy.run_module("config.wsgi")
     assert get_resolver()._populated
     sleep_watch.start.assert_called_once_with()
+
+
+def test_a_worker_compiles_the_templates_of_a_hall_and_leaves_the_others_for_their_first_use() -> None:
+    with (
+        patch("threading.Thread"),
+        patch("django.core.wsgi.get_wsgi_application"),
+        patch("workflows.health.SLEEP"),
+        patch("django.template.loader.get_template", wraps=get_template) as compiled,
+    ):
+        runpy.run_module("config.wsgi")["compile_templates"]()
+    names = {call.args[0] for call in compiled.call_args_list}
+    assert names >= {"voting/booth.html", "meeting/parts/changes.html", "base.html"}
+    assert not [name for name in names if name.startswith(("archive/", "viewflow/"))]
 
 
 @pytest.mark.slow

@@ -143,8 +143,9 @@ def test_serves_alone_and_stops_at_ctrl_c(data: Path, sites: list[Site], setting
     site = Site(data, free_port())
     sites.append(site)
     site.wait_until_it_serves()
+    wait_until(lambda: running_address(data))  # it greets once it has seen the port answer, which may be after us
     family = site.children()
-    assert len(family) == 3  # web, worker, beat
+    assert len(family) == 2  # web, worker
     wait_until(lambda: any("nacl" in mapped(pid) for pid in family))
     assert "nacl" not in mapped(site.process.pid), "the process that only watches has loaded the apps"
 
@@ -152,7 +153,6 @@ def test_serves_alone_and_stops_at_ctrl_c(data: Path, sites: list[Site], setting
     with pytest.raises(CommandError, match="Another copy already runs"):
         call_command("serve", port=free_port())
 
-    wait_until(lambda: running_address(data))  # it greets once it has seen the port answer, which may be after us
     site.process.send_signal(signal.SIGINT)
     assert f"http://127.0.0.1:{site.port}" in site.rest()
     assert site.process.returncode == 0
@@ -169,10 +169,10 @@ def test_keeps_the_data_and_restarts_who_crashes(used_data: Path, sites: list[Si
     assert rows.execute("SELECT name FROM auth_group").fetchall() == [("青禾",)]
     rows.close()
 
-    wait_until(lambda: len(site.children()) == 3)
+    wait_until(lambda: len(site.children()) == 2)
     family = site.children()
     os.kill(family[0], signal.SIGKILL)
-    wait_until(lambda: len(site.children()) == 3 and family[0] not in site.children())
+    wait_until(lambda: len(site.children()) == 2 and family[0] not in site.children())
     site.wait_until_it_serves()
 
     # should the parent itself be killed, its children end too
@@ -368,4 +368,4 @@ def test_a_site_that_is_started_for_the_network_has_no_phone_access(used_data, s
     sites.append(site := Site(used_data, free_port(), HOST=LAPTOP))
     wait_until(lambda: running_address(used_data))
     assert asks(site.port, "/sign-in/") == (302, "/set-up/")
-    assert (len(site.children()), (used_data / "phones-refused").exists()) == (3, False)
+    assert (len(site.children()), (used_data / "phones-refused").exists()) == (2, False)

@@ -14,7 +14,6 @@ from pathlib import Path
 
 import pytest
 
-from config.serving import programs
 from config.serving.supervisor import Process
 from tests.once import with_tables
 from tests.throwaway import Postgres, Redis
@@ -43,7 +42,9 @@ class Installation:
         self.worker = Process(
             "worker", [*celery, "worker", "-P", "threads", "-Q", "sweep,jobs,bulk,outgoing", "-l", "ERROR"]
         )
-        self.beat = Process("beat", programs.beat())
+        self.beat = Process(
+            "beat", [sys.executable, "-m", "celery", "--quiet", "-A", "config.beat", "beat", "-l", "ERROR"]
+        )
 
     def python(self, *arguments: str) -> str:
         """Run a command of the installation; return what it prints."""

@@ -16,3 +16,4 @@ COPY_DELAY_SECONDS = 1  # of any page, while a laptop makes the daily copy of a 
 BALLOT_WAIT_SECONDS = 1  # for SQLite's write lock, beside any background job
 IDLE_MEGABYTES = 350
 FIRST_START = 3.5  # to the first page: the first start with the demonstration ÷ a later one
+LATER_START = 1.5  # to the first page ÷ `manage.py check`

@@ -137,7 +137,9 @@ def seal(plan, by):
     assert not list(Job.objects.filter(kind__startswith="archive.").exclude(state="done").values_list("kind", "error"))
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
+@pytest.mark.once
+@pytest.mark.timeout(1200)  # a whole year, beside the other parts of `make test`
 def test_no_job_of_a_year_builds_a_file_in_a_transaction(built, rehearsed):
     world = rehearsed("rectification.carry_out").world
     ask_for_kit(meeting=world.plan.meetings.first(), by=world.organiser)
@@ -231,7 +233,7 @@ def test_a_job_that_is_always_overtaken_writes_nothing_and_waits():
 
 
 @pytest.mark.slow
-def test_the_process_follows_once_for_all_filed_papers(people, monkeypatch):
+def test_filed_papers_do_not_move_the_process(people, monkeypatch):
     plan = year_with_letters(people, 2)
     for about in plan.assessments.all():
         add_measure(about, people.insider)
@@ -243,7 +245,7 @@ def test_the_process_follows_once_for_all_filed_papers(people, monkeypatch):
         > plan.papers.filter(kind="rectify_plan").count()
         == 2
     )
-    assert follow.call_count == 1
+    assert follow.call_count == 0
 
 
 @pytest.mark.slow

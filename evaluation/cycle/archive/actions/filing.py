@@ -111,7 +111,7 @@ def file_papers(
 
 @contextmanager
 def filing_together() -> Iterator[None]:
-    """Read once what the papers of this block share, and let to-dos and the process follow once, at its end.
+    """Read once what the papers of this block share, and tell the listeners of the log once, at its end.
 
     The block need not be one transaction: no to-do waits for a filed paper, so nothing is lost if it is broken off.
     """

@@ -25,7 +25,7 @@ from tests.architecture.test_stale_pages import (
 )
 from tests.table_habits import xlsx
 
-pytestmark = [pytest.mark.sweep, pytest.mark.once]
+pytestmark = pytest.mark.sweep
 NAME = "所选文件"
 # forms of which a button must have saved, or the filling has gone wrong
 EXPECTED = {

@@ -272,7 +272,6 @@ def changed_by(people: People, known: dict[str, Any]) -> set[str]:
     return found
 
 
-@pytest.mark.once
 def test_no_action_changes_a_closed_year(people: People) -> None:
     known = given(people)
     open_year = changed_by(people, known)
@@ -283,7 +282,6 @@ def test_no_action_changes_a_closed_year(people: People) -> None:
         assert changed_by(people, known) <= (set() if state == PlanState.CANCELLED else OUTLIVES), state
 
 
-@pytest.mark.once
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize("stage", STAGES)
 def test_no_request_changes_a_closed_year(people: People, stage: str) -> None:

@@ -32,7 +32,6 @@ from tests.factories import make_assessment, make_plan
 from tests.people import join, make_user, sign_in
 from voting.count.totals import SheetTotals, TotalsRow
 
-pytestmark = pytest.mark.pages
 VOTES, ALL = int(UNTOLD_VOTES), 9000
 EVERYBODY = dict.fromkeys(("due", "present", "issued", "returned"), ALL)
 

@@ -146,7 +146,6 @@ def accounts_read_once(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Accounts, "get_user", lambda _self, user_id: pickle.loads(kept(user_id)))  # noqa: S301 - our own
 
 
-@pytest.mark.once
 @pytest.mark.usefixtures("unrendered", "accounts_read_once")
 @pytest.mark.parametrize("stage", STAGES)
 def test_everybody_gets_what_the_table_says(people: People, stage: str) -> None:
@@ -178,7 +177,6 @@ def substitutes_found_once(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("evaluation.cycle.meeting.transitions.accounts_for", find)
 
 
-@pytest.mark.once
 @pytest.mark.usefixtures("unrendered", "accounts_read_once", "substitutes_found_once")
 @pytest.mark.parametrize("stage", ["meeting", "voting", "result", "archive"])
 def test_whoever_is_evaluated_gets_no_staff_page_of_the_meeting_or_its_vote(people: People, stage: str) -> None:

@@ -18,7 +18,7 @@ from tests.architecture.test_permissions import STAGES, names_of, table_of
 from tests.people import PASSWORD, sign_in
 from tests.phone_access import LAPTOP, a_phone, a_voters_phone, as_a_laptop, open_phone_access, with_card
 
-pytestmark = [pytest.mark.sweep, pytest.mark.once]
+pytestmark = pytest.mark.sweep
 REFUSAL = "请在本单位的电脑上办理"
 # without sign-in, and still not for other devices
 KEPT_INSIDE = {"ask_directory", "oidc_authentication_callback", "restore_backup", "set_up", "sign_in"}

@@ -154,7 +154,6 @@ def open_to_a_new_role(year):
             yield f"{rule.__module__}.{rule.__name__}"
 
 
-@pytest.mark.once
 @pytest.mark.timeout(1200)  # some thousand pages, beside the other parts of `make test`
 @pytest.mark.usefixtures("accounts_read_once", "bare_not_found", "no_own_address")
 def test_everybody_finds_what_the_table_says_and_nothing_else(year):

@@ -243,7 +243,6 @@ def _signed_in_overnight(settings, monkeypatch, no_own_address):
     settings.IDLE_MINUTES = settings.SESSION_COOKIE_AGE = 10**6
 
 
-@pytest.mark.once
 @pytest.mark.parametrize("stage", STAGES)
 def test_of_two_tabs_of_an_edit_form_neither_undoes_the_other(people, stage):
     edit_forms, faults = sweep(forms_in_table(stage, people))
@@ -251,7 +250,6 @@ def test_of_two_tabs_of_an_edit_form_neither_undoes_the_other(people, stage):
     assert edit_forms >= set(EXPECTED.get(stage, "").split())
 
 
-@pytest.mark.once
 @pytest.mark.timeout(1200)
 def test_nor_do_the_forms_that_only_a_year_under_way_offers(rehearsed, signed_in):
     known = {name for stage in STAGES for name in EXPECTED.get(stage, "").split()}

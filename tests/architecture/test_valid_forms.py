@@ -100,7 +100,6 @@ def candidates(module, table, addresses, sessions, people):
     return forms
 
 
-@pytest.mark.once
 @pytest.mark.usefixtures("accounts_read_once", "bare_not_found", "no_own_address")
 @pytest.mark.parametrize("stage", STAGES)
 def test_a_valid_form_changes_nothing_for_whoever_may_not_send_it(people, stage, request):

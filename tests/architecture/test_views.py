@@ -4,9 +4,6 @@ import ast
 from collections.abc import Iterator
 from pathlib import Path
 
-import pytest
-
-pytestmark = pytest.mark.pages
 ROOT = Path(__file__).resolve().parents[2]
 BULK = "one refused row does not stop the others"
 BOOTH = "the booth has its own pages, and answers scripts in JSON"

@@ -12,7 +12,6 @@ from django.core.management import get_commands, load_command_class
 from config.version import VERSION
 from tests.docs.tables import ROOT
 
-pytestmark = pytest.mark.pages
 DOCS = ROOT / "docs"
 PAGES = [*ROOT.glob("*.md"), *sorted(DOCS.rglob("*.md"))]
 GUIDES = [*(DOCS / "tutorial").glob("*.md"), *(DOCS / "how-to").glob("*.md")]

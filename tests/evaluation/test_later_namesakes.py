@@ -20,7 +20,7 @@ from tests.factories import make_activity, make_assessment, make_plan, make_sugg
 from tests.people import sign_in
 from workflows.management.upgrading import refresh_todos
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 HEADING = "镇人大代表名册\n姓名,出生年月,手机,工作单位及职务\n"
 
 

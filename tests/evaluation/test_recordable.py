@@ -58,7 +58,6 @@ RECORDABLE = {
 }
 
 
-@pytest.mark.once
 def test_what_others_can_do_is_recorded_or_done_by_the_office_or_has_a_reason(cast):  # noqa: F811
     world, clerk = World(cast), cast.people.insider
     others = [by for by in cast.everybody if by.role not in {Role.ORGANISER, Role.SYSTEM}]
@@ -75,7 +74,6 @@ def test_what_others_can_do_is_recorded_or_done_by_the_office_or_has_a_reason(ca
     assert left == set(NOT_RECORDED), "give the transition `recorded=`, or add the reason to NOT_RECORDED"
 
 
-@pytest.mark.once
 @pytest.mark.parametrize("model", sorted(RECORDABLE, key=lambda model: model.__name__))
 def test_the_clerk_records_each_with_its_day_but_not_ahead_or_about_herself(cast, model):  # noqa: F811
     clerk = Clerk(World(cast), model)

@@ -23,7 +23,6 @@ from evaluation.work.suggestion.models import Suggestion
 from tests import factories
 from tests.people import join, make_user, sign_in
 
-pytestmark = pytest.mark.pages
 TEXT = {"kind": "suggestion", "title": "关于路灯的建议", "situation": "路灯坏了七盏。", "proposal": "请更换。"}
 
 

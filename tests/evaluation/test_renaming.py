@@ -20,8 +20,6 @@ from tests.evaluation.work.station.test_concerns import heard
 from tests.factories import hand_over, make_department, make_plan, make_station, make_suggestion
 from tests.people import make_deputy, sign_in
 
-pytestmark = pytest.mark.pages
-
 
 @pytest.fixture
 def office(people):

@@ -18,7 +18,7 @@ from tests.evaluation.cycle.single.test_in_the_year import year
 from tests.evaluation.cycle.single.typed import hold
 
 __all__ = ["clerk", "year"]
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 DOTTED = "马依拉·热合曼"
 # as the roster has it → as people type it
 SPELLINGS = {

@@ -37,8 +37,6 @@ from tests.evaluation.test_random_walks import cast  # noqa: F401 - a fixture
 from tests.walker.walker import reload
 from tests.walker.world import World
 
-pytestmark = pytest.mark.pages
-
 
 @pytest.fixture
 def world(cast):  # noqa: F811

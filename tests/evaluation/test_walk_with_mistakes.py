@@ -20,7 +20,6 @@ def differences(plain, mistaken):
 
 
 @pytest.mark.sweep
-@pytest.mark.once
 @pytest.mark.parametrize("seed", [int(os.environ["WALK_SEED"])] if "WALK_SEED" in os.environ else SEEDS)
 def test_a_walk_whose_mistakes_were_taken_back_ends_like_one_without(people, seed, settings, tmp_path, monkeypatch):
     settings.DATA_DIR = tmp_path

@@ -59,7 +59,6 @@ def test_a_step_without_a_way_back_says_so_above_each_of_its_forms(name):
 
 
 @pytest.mark.sweep
-@pytest.mark.once
 @pytest.mark.parametrize("model", sorted(MODELS, key=lambda model: model.__name__))
 def test_after_an_undo_pages_and_papers_say_what_they_said_before(cast, signed_in, model):  # noqa: F811
     with time_machine.travel(timezone.now(), tick=False):  # pages say when something was calculated

@@ -11,7 +11,7 @@ from tests.people import PASSWORD
 from tests.workflows.flows.test_single_meeting_flow import LATER, set_up
 from workflows.rehearsal.year import NONE, play_year
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow, pytest.mark.once]
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture(autouse=True)

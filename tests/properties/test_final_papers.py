@@ -40,7 +40,7 @@ from tests.factories import make_assessment, make_plan
 from tests.golden.reading_back import lines_of
 from tests.people import make_deputy, sign_in
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def finalise_each_kind(people):

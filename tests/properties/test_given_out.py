@@ -51,7 +51,7 @@ from tests.people import make_deputy, sign_in
 from tests.properties.test_final_papers import change_term, rename, resigned_and_accepted
 from tests.workflows.test_public_matters import Office
 
-pytestmark = [pytest.mark.pages, pytest.mark.sweep]
+pytestmark = pytest.mark.sweep
 LETTERS = {key for key, kind in KINDS.items() if kind.letter}
 
 

@@ -23,7 +23,7 @@ from tests.factories import make_assessment, make_plan
 from tests.people import make_deputy
 from voting.count.totals import SheetTotals, TotalsRow
 
-pytestmark = [pytest.mark.slow, pytest.mark.pages]
+pytestmark = pytest.mark.slow
 YEARS, VOTERS = (2023, 2024, 2025), 30
 SCALES = (("满意", "基本满意", "不满意"), ("优秀", "称职", "基本称职", "不称职"))
 

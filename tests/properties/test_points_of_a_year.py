@@ -16,7 +16,7 @@ from tests.evaluation.outcomes.points.importing.files import open_questions
 from tests.evaluation.outcomes.points.office import adopt
 from tests.replacing import Preview, undo
 
-pytestmark = [pytest.mark.slow, pytest.mark.pages]
+pytestmark = pytest.mark.slow
 YEAR = 2025
 NAMES = "唐小溪", "苏映荷", "温向阳"
 # Items of the table “shigu” that have no limit, each with its kind and its points.

@@ -40,7 +40,7 @@ from tests.evaluation.cycle.result.raised.town import Town
 from tests.factories import make_assessment, make_plan
 from workflows.overview.year import Year
 
-pytestmark = [pytest.mark.slow, pytest.mark.pages]
+pytestmark = pytest.mark.slow
 EARLY, LATE = ("visit", "poster"), ("hall", "ballot")
 STATES = (*[RaisedState.PASSED_ON] * 6, *RaisedState)
 ENDS = ("undecided", "declined", "listed", "measure", "measure", "late", "done", "dropped")

@@ -36,7 +36,6 @@ FOUND = {  # stories of faults that drawn offices have met
 }
 PUBLIC_MATTERS = "announce=on_the_spot,opinions=poster,public_matters=yes,rectification=yes,deputies=6,deferral=yes"
 FIXED = {"a town on paper": TOWN, "public matters": PUBLIC_MATTERS, **FOUND}
-pytestmark = pytest.mark.once
 
 
 @pytest.fixture

@@ -49,7 +49,6 @@ def faults_in(story: Story, entered: Told) -> list[str]:
     return faults
 
 
-@pytest.mark.once
 @pytest.mark.django_db
 @pytest.mark.parametrize(
     "name", [pytest.param(name, marks=() if name == QUICK else pytest.mark.slow) for name in STORIES]

@@ -35,7 +35,6 @@ def keep(case: Case, met: set[str]) -> None:
     GOLDEN.write_text("\n".join(parts), encoding="utf-8")
 
 
-@pytest.mark.once
 @pytest.mark.django_db
 @pytest.mark.parametrize(
     "case", [pytest.param(case, id=str(case), marks=() if case in QUICK else pytest.mark.slow) for case in CASES]

@@ -39,7 +39,7 @@ from tests.workflows.test_problems_across_pages import hits
 from workflows.overview.inbox import lines
 from workflows.overview.year import Year
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

@@ -38,8 +38,6 @@ from workflows.rehearsal.mishaps import Mishap, Mishaps, TooFewDeputies, TooFewV
 from workflows.rehearsal.play import play
 from workflows.rehearsal.world import OFFICES, World
 
-pytestmark = pytest.mark.once
-
 FIRST, _, LAST = os.environ.get("MISHAP_SEEDS", "10-11").partition("-")
 SEEDS = range(int(FIRST), int(LAST or FIRST) + 1)
 YEARS = [pytest.param("county", 0, frozenset(Mishap), id="county-all")]

@@ -34,7 +34,7 @@ from workflows.management.upgrading import refresh_todos
 from workflows.overview.desk import desks_of
 from workflows.overview.year import Year, steps_with_days
 
-pytestmark = [pytest.mark.slow, pytest.mark.pages]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

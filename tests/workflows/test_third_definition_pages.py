@@ -29,7 +29,6 @@ from workflows import flows
 from workflows.definitions import FLOWS, defines
 from workflows.jobs.run import run_due
 
-pytestmark = pytest.mark.pages
 NAME = "opinions_first"
 ORDER = ("deployment", "opinions", "drafting", "review", "meeting", "feedback", "reporting", "archive")
 

@@ -21,7 +21,7 @@ from tests.golden.reading_back import lines_of
 from tests.tabs import Tab
 from workflows.overview.year import Year
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def _town(people, signed_in, planned=200, **rules):

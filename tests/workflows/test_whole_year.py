@@ -55,7 +55,7 @@ from workflows.rehearsal.texts import SPOKEN
 from workflows.rehearsal.year import NONE, play_year
 
 # test_every_page.py plays a year on the second database
-pytestmark = [pytest.mark.django_db, pytest.mark.once, pytest.mark.first]
+pytestmark = [pytest.mark.django_db, pytest.mark.first]
 
 
 @dataclass

@@ -37,7 +37,7 @@ from evaluation.base.roster.states import Role
 from tests.people import People, join
 from workflows import health
 
-pytestmark = [pytest.mark.django_db, pytest.mark.pages]
+pytestmark = [pytest.mark.django_db, pytest.mark.once]
 on_one_computer = pytest.mark.skipif(connection.vendor != "sqlite", reason="the page restores SQLite only")
 PASSWORD = {"password_again": "correct horse battery"}
 KEY = keys.new_key()

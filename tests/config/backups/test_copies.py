@@ -55,7 +55,7 @@ from workflows.real_data import note_end_of_made_up_rows
 
 pytestmark = [
     pytest.mark.slow,
-    pytest.mark.pages,
+    pytest.mark.once,
     pytest.mark.django_db(transaction=True),
     pytest.mark.skipif(connection.vendor != "sqlite", reason="only a laptop keeps copies"),
 ]

@@ -16,7 +16,7 @@ from voting.models.paper import FIRST, RESOLVED
 from voting.paper.entries import open_entries
 from voting.presenters.slips import _how_to_mark, slip_wording
 
-pytestmark = [pytest.mark.django_db, pytest.mark.pages]
+pytestmark = [pytest.mark.django_db, pytest.mark.once]
 SCORES = {"q1-1": "60", "q1-2": "４０", "q2-1": "50", "q2-2": "30", "q3-1": "0", "q3-2": "0"}
 FILLED = {  # gives CAST[kind][0]
     "ranked": {"q1": "0", "q2": "1", "q3": "2"},

@@ -105,7 +105,6 @@ def has_no_phone_that_can_be_dialled():
     assert {(phone[:4], read_phone(phone)[1]) for phone in phones} == {("0000", True)}
 
 
-@pytest.mark.once
 @pytest.mark.django_db(transaction=True)
 def test_the_demonstration_is_made_once_though_it_is_stopped(capsys, monkeypatch, settings, tmp_path):
     settings.DATA_DIR = tmp_path

@@ -15,7 +15,7 @@ from workflows.jobs.run import run_due
 from workflows.notices import actions
 from workflows.notices.errors import AlreadyCalled, NotStuck, UnknownRobot
 
-pytestmark = [pytest.mark.django_db, pytest.mark.pages]
+pytestmark = pytest.mark.django_db
 SignedIn = Callable[[Membership], Client]
 State = Job.State
 

@@ -20,7 +20,7 @@ from tests.golden.three_halls import POOR, TODAY, ThreeHalls
 from tests.large import fill
 from tests.people import sign_in
 
-pytestmark = [pytest.mark.slow, pytest.mark.pages]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(autouse=True)

@@ -13,7 +13,6 @@ from tests.factories import make_assessment, make_plan
 from tests.people import join, sign_in
 from voting.count.totals import SheetTotals, TotalsRow
 
-pytestmark = pytest.mark.pages
 NOTE = "数据不完整"
 
 

@@ -25,7 +25,7 @@ from workflows.overview.onboarding import onboarding_steps
 from workflows.overview.stage_progress import progress_of
 from workflows.overview.timeline import Timeline
 
-pytestmark = [pytest.mark.slow, pytest.mark.pages]
+pytestmark = pytest.mark.slow
 
 
 def home_of(who):

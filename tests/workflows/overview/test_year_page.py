@@ -20,7 +20,7 @@ from workflows.overview.year import Year
 from workflows.overview.year_charts import YearCharts
 from workflows.overview.year_page import YearPage
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 SignedIn = Callable[[Membership], Client]
 NAMES = [
     "周启明",

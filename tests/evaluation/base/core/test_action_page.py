@@ -11,8 +11,6 @@ from django.utils import timezone
 from evaluation.base.roster.models import Membership
 from tests.people import People
 
-pytestmark = pytest.mark.pages
-
 
 @pytest.fixture
 def office(people: People, signed_in: Callable[[Membership], Client]) -> Client:

@@ -6,8 +6,6 @@ from django.test import RequestFactory
 
 from evaluation.base.core.pages.per_page import middleware, once_per_page
 
-pytestmark = pytest.mark.pages
-
 
 @pytest.mark.parametrize(("method", "answers"), [("GET", ["001", "223"]), ("POST", ["012", "345"])])
 def test_answer_is_shared_within_one_page_and_never_by_an_action(method: str, answers: list[str]) -> None:

@@ -50,7 +50,6 @@ def test_a_fact_that_is_no_detail_is_not_dropped_silently(people):
         edit_deputy(deputy=people.deputy_mandate.deputy, lock_version=0, facts=facts, by=people.insider)
 
 
-@pytest.mark.pages
 def test_what_is_typed_in_the_form_is_on_the_page_and_in_the_file(people, signed_in):
     clerk, deputy = signed_in(people.insider), people.deputy_mandate.deputy
     typed = STORED | {"name": deputy.name, "lock_version": 0}
@@ -65,7 +64,6 @@ def test_what_is_typed_in_the_form_is_on_the_page_and_in_the_file(people, signed
     assert " ".join(header).startswith("序号 姓名 性别 出生年月 政治面貌 工作单位及职务 类别 乡镇 ")
 
 
-@pytest.mark.pages
 def test_an_import_previews_saves_and_undoes_them(people, signed_in):
     clerk, known = signed_in(people.insider), people.deputy_mandate.deputy.name
     Deputy.objects.filter(name=known).update(**PARSED)  # by which the deputy is recognised

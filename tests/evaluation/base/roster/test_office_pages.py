@@ -19,7 +19,6 @@ from evaluation.base.roster.models import Congress, Membership, PersonalLink, Te
 from evaluation.base.roster.states import ROLE_SENTENCES, GroupRole, Role
 from tests.people import PASSWORD, People, join, make_deputy
 
-pytestmark = pytest.mark.pages
 SignedIn = Callable[[Membership], Client]
 
 FOUNDING = [

@@ -19,7 +19,6 @@ from evaluation.base.roster.states import Sex
 from tests.people import People
 from tests.tables import DEPUTY_HEADER, TOWN_ROSTER, Row, workbook
 
-pytestmark = pytest.mark.pages
 SignedIn = Callable[[Membership], Client]
 
 

@@ -14,7 +14,6 @@ from tests.architecture.test_templates import FRAME_LIBRARIES
 from tests.factories import make_assessment, make_plan
 from tests.people import sign_in
 
-pytestmark = pytest.mark.pages
 PUBLISHED = {  # docx-preview 0.4.1 and JSZip 3.10.2, as their makers publish them
     "docx-preview.min.js": "c4a133c65a112799e35b143c572dfff9e923a3bf39b5fd3b07a06aa0f8f530c2",
     "jszip.min.js": "7f839b2d4688b845c105ebf5d2f9803075f91ea0fe72bdaac176c3a04dd3d2c1",

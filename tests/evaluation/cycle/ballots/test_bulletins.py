@@ -10,7 +10,7 @@ from tests.evaluation.cycle.ballots.test_recorded_schemes import correct
 from tests.evaluation.cycle.single.typed import day
 
 __all__ = ["city", "first"]
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def test_bulletin_and_report_tell_of_corrections_and_run_offs(clerk, first):

@@ -13,7 +13,7 @@ from tests.evaluation.cycle.single.typed import day, hold, paper
 from tests.factories import with_objections
 from tests.golden.reading_back import lines_of
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 MOOT = "不再作为确定结果的依据"
 
 

@@ -11,7 +11,7 @@ from evaluation.cycle.result.queries import results_of
 from evaluation.cycle.single.taking_back import withdraw_meeting
 from tests.evaluation.cycle.ballots.counted import hold_with, record
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

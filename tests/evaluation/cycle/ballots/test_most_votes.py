@@ -20,7 +20,7 @@ from voting.count.rules import BY_MOST_VOTES
 from voting.queries.results import book_bytes
 from voting.verify import check_book
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 RULE = BY_MOST_VOTES.as_facts()
 
 

@@ -25,7 +25,7 @@ from tests.evaluation.cycle.review.reviews import UNITS, announced, rate, runnin
 from tests.evaluation.cycle.single.typed import day, hold, paper
 from tests.golden.reading_back import lines_of
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 SESSION = "样例市第九届人民代表大会第六次会议"
 PROJECTS = {"subjects": "matter", "ballot_kind": "choose", "seats": 1, "evaluators": "deputies"}
 

@@ -39,7 +39,7 @@ from tests.golden.reading_back import lines_of
 from voting.count.kinds import BallotSpec, Criterion
 from voting.count.outcomes import ScoreCount
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def correct(clerk, meeting, **changed):

@@ -27,7 +27,7 @@ from tests.evaluation.cycle.review.words import main_of
 from tests.evaluation.cycle.single.typed import day, hold, paper
 from tests.golden.reading_back import lines_of
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def test_the_agenda_of_a_vote_by_scores_names_its_criteria_and_no_grades(clerk):

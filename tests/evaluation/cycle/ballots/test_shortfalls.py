@@ -40,7 +40,7 @@ from voting.queries.results import book_bytes
 from voting.states import Role
 from voting.verify import verify_joint
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 HALF = {"op": ">", "share": "1/2", "base": "due"}
 
 

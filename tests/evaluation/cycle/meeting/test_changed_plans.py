@@ -55,7 +55,7 @@ from voting.actions.enrol_officer import identify_officer
 from voting.actions.void_poll import void_poll
 from voting.models import Poll
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 DAY = timedelta(days=1)
 HALL_PAPERS = ("meeting_notice", "agenda", "host_script", "sign_in_sheet", "ballot", "tally_sheet")
 

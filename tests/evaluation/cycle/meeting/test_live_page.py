@@ -8,7 +8,7 @@ from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from tests.evaluation.cycle.meeting.hall import Hall
 from tests.people import People, sign_in
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,6 @@ from tests.factories import open_report
 from tests.menus import QUERIES_OF_MENU
 from tests.people import People
 
-pytestmark = pytest.mark.pages
 READING = ("meeting",)
 STAFF = ("run_sheet", "run_sheet_now", "desk", "type_in_sheet", "minutes")
 LEADING = ("set_agenda", "attendees", "invitations", "set_hall_address")

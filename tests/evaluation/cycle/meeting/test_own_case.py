@@ -66,7 +66,6 @@ def given(action: Callable[..., object], **known: Any) -> dict[str, Any]:
     return {name: known.get(name) for name in _needed(action)}
 
 
-@pytest.mark.once
 def test_every_action_of_a_meeting_refuses_whoever_is_evaluated_there(hall: Make) -> None:
     here = hall().to_speeches()
     remark = here.place().remarks.create(kind="question", text="走访几次？", by=here.by)
@@ -85,7 +84,6 @@ def test_every_action_of_a_meeting_refuses_whoever_is_evaluated_there(hall: Make
     assert not done, "\n".join(done)
 
 
-@pytest.mark.once
 def test_every_action_of_the_vote_refuses_whoever_is_rated_in_it(hall: Make) -> None:
     here = hall().to_speeches()
     found = dict(of_the_vote())

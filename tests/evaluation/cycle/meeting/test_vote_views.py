@@ -14,8 +14,6 @@ from tests.evaluation.cycle.meeting.views import Make, SignedIn, address
 from tests.people import People
 from voting.actions.update_roll import update_roll
 
-pytestmark = pytest.mark.pages
-
 
 @pytest.mark.slow
 def test_the_wall_says_what_happens_and_nothing_more(hall: Make) -> None:

@@ -14,7 +14,7 @@ from evaluation.cycle.meeting.papers.minutes import meeting_record
 from evaluation.cycle.meeting.queries import unresolved_namesakes
 from tests.evaluation.cycle.meeting.attendees.test_attendees import both, doubled  # noqa: F401 - a fixture
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def press(browser, page, name, meeting, *more, **data):

@@ -14,7 +14,7 @@ from evaluation.cycle.report.models import DutyReport, ReportVersion
 from tests.factories import make_assessment, make_plan
 from tests.tabs import Tab
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

@@ -26,7 +26,6 @@ from tests.factories import make_assessment, make_plan, released
 from tests.people import People
 from tests.replacing import import_file
 
-pytestmark = pytest.mark.pages
 SignIn = Callable[[Membership], Client]
 
 

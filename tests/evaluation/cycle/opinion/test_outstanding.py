@@ -20,7 +20,6 @@ from tests.evaluation.cycle.opinion.reading import answer_late, sheet
 from tests.factories import make_assessment, make_plan, release_opinion
 from tests.people import People
 
-pytestmark = pytest.mark.pages
 SignedIn = Callable[[Membership], Client]
 
 

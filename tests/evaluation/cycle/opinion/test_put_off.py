@@ -28,7 +28,6 @@ from tests.evaluation.cycle.opinion.reading import answer_late
 from tests.evaluation.cycle.single.typed import day, hold
 from tests.factories import make_assessment, make_plan
 
-pytestmark = pytest.mark.pages
 CODE, BODY = "ABCDEFGHJKMN", "镇城建办"
 
 

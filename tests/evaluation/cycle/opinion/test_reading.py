@@ -24,8 +24,6 @@ from tests.evaluation.cycle.opinion.reading import LAMPS, arrive, cell, sheet, t
 from tests.factories import make_assessment, make_plan
 from tests.people import make_deputy
 
-pytestmark = pytest.mark.pages
-
 
 @pytest.fixture
 def about(people):

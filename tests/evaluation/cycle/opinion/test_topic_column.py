@@ -12,7 +12,7 @@ from evaluation.cycle.result.papers.results import feedback_letter
 from tests.evaluation.cycle.opinion.reading import LAMPS, WATER, arrive, cell, sheet, tick
 from tests.factories import make_assessment, make_plan, make_result
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 ABOUT_LAMPS = "关于路灯和夜间照明的意见"
 
 

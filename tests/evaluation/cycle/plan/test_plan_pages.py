@@ -21,7 +21,6 @@ from evaluation.cycle.plan.states import Participation, PlanState, Stage
 from tests.factories import make_plan
 from tests.people import People
 
-pytestmark = pytest.mark.pages
 SignedIn = Callable[[Membership], Client]
 
 

@@ -20,7 +20,6 @@ from evaluation.cycle.plan.states import Stage
 from tests.evaluation.cycle.plan.test_plan_pages import as_typed
 from tests.people import People
 
-pytestmark = pytest.mark.pages
 SignedIn = Callable[[Membership], Client]
 TODAY = date(2026, 12, 17)
 spans = st.tuples(st.integers(0, 300), st.integers(0, 60)).map(

@@ -17,7 +17,7 @@ from tests.evaluation.cycle.rectification.five import CODES, ROAD, handed_in, li
 from tests.factories import make_result
 from tests.people import sign_in
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 NOTE, FOUND = "坡下还积水，我是陈桂英", "现场核实，陈桂英门前确有积水"
 
 

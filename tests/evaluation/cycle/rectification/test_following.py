@@ -33,7 +33,7 @@ from tests.golden.reading_back import lines_of
 from tests.people import sign_in
 from tests.tabs import Tab
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 SIGNED = "我是孙建平13700002009，他从不接电话"
 
 

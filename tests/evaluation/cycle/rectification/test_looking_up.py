@@ -29,7 +29,7 @@ from tests.evaluation.cycle.result.raised.town import Town
 from tests.evaluation.cycle.result.sheets import days_ago
 from tests.factories import make_assessment, make_plan
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def _planned(town, problem, raised=None):

@@ -69,7 +69,6 @@ def planned(item, by, **changes):
 
 
 @pytest.mark.slow
-@pytest.mark.pages
 def test_words_from_the_sheet_are_shown_printed_and_never_late(item, people):
     about = item.assessment
     assert (
@@ -86,7 +85,6 @@ def test_words_from_the_sheet_are_shown_printed_and_never_late(item, people):
 
 
 @pytest.mark.slow
-@pytest.mark.pages
 def test_a_deputy_keeps_the_offices_words_but_cannot_choose_them(item, people):
     with pytest.raises(WordsNeeded):
         planned(item, people.deputy, due_words="长期坚持")

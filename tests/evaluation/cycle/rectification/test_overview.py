@@ -40,7 +40,7 @@ from tests.loading import rows_loaded
 from tests.menus import QUERIES_OF_MENU
 from tests.people import sign_in
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 OVERVIEW = "/rectification/overview/"
 
 

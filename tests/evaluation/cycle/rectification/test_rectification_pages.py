@@ -18,7 +18,6 @@ from tests.evaluation.cycle.rectification.deciding import sheet_about
 from tests.factories import released
 from tests.people import People
 
-pytestmark = pytest.mark.pages
 SignIn = Callable[[Membership], Client]
 
 

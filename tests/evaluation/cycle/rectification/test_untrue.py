@@ -8,7 +8,7 @@ from evaluation.cycle.rectification.problems.account import account_of
 from tests.evaluation.cycle.rectification.five import LAMPS, ROAD, handed_in, listed, planned, raise_five
 from tests.people import sign_in
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def test_the_deputy_learns_whom_to_tell_and_the_clerk_decides_on_the_items_page(assessment, people):

@@ -49,8 +49,6 @@ from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
 
-pytestmark = pytest.mark.pages
-
 
 @pytest.fixture
 def five(assessment):

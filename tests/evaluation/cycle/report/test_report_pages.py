@@ -17,7 +17,6 @@ from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 from tests.replay import replayed
 
-pytestmark = pytest.mark.pages
 SignIn = Callable[[Membership], Client]
 
 

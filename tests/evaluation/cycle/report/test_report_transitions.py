@@ -113,7 +113,6 @@ def make_report(people: People, mandate: str = "deputy_mandate", **values: Any) 
     return report
 
 
-@pytest.mark.once
 def test_every_transition_is_open_to_whom_the_table_names(people: People) -> None:
     rows = {line.split()[0]: line.split("|") for line in TABLE.splitlines() if line}
     assert rows.keys() == ALL.keys()
@@ -126,7 +125,6 @@ def test_every_transition_is_open_to_whom_the_table_names(people: People) -> Non
     assert not wrong, "\n".join(wrong)
 
 
-@pytest.mark.once
 def test_one_report_and_a_list_are_answered_alike(people: People) -> None:
     """As an object and as a Q; and whoever may not is told why."""
     for mandate in ("deputy_mandate", "other_mandate", "leader_mandate"):
@@ -143,7 +141,6 @@ def test_one_report_and_a_list_are_answered_alike(people: People) -> None:
                 assert "%(" not in str(refused.value)
 
 
-@pytest.mark.once
 @pytest.mark.parametrize("seed", range(5))
 def test_a_random_walk_keeps_to_the_chart(people: People, seed: int) -> None:
     chance = random.Random(seed)  # noqa: S311 - a walk, no secret

@@ -11,7 +11,7 @@ from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.states import ResultState
 from tests.evaluation.cycle.meeting.hall import Hall
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.pages, pytest.mark.slow]
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 
 Make = Callable[..., Hall]
 SignedIn = Callable[..., Client]

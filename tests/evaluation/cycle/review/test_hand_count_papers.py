@@ -21,7 +21,7 @@ from tests.evaluation.cycle.review.reviews import rate, running_review
 from tests.evaluation.cycle.single.typed import day, hold, paper
 from tests.golden.reading_back import lines_of
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 MINUTES = ("meeting_record", "meeting_summary")
 
 

@@ -27,7 +27,7 @@ from tests.evaluation.cycle.result.sheets import days_ago
 from tests.evaluation.cycle.review.reviews import UNITS, announced, rate, running_review
 from tests.evaluation.cycle.review.test_reviews import again, asked, failed_review
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(autouse=True)

@@ -33,7 +33,7 @@ from workflows.overview.year import Year
 from workflows.overview.year_charts import YearCharts
 
 __all__ = ["year"]
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(autouse=True)

@@ -20,7 +20,7 @@ from evaluation.cycle.result.actions import announce_results
 from tests.evaluation.cycle.single.typed import answers, confirming, day, hold, paper, sheet
 from voting.models import Poll
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 TYPED = {name: f"林溪{number}" for number, name in enumerate(DETAIL_NAMES)}
 
 

@@ -14,7 +14,7 @@ from tests.evaluation.cycle.review.reviews import running_review
 from tests.evaluation.cycle.single.typed import NAMES, day, pack
 from tests.factories import make_assessment, make_plan
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

@@ -15,7 +15,6 @@ from evaluation.cycle.archive.style import house_style
 from tests.evaluation.cycle.single.typed import confirming, day, hold, pack, sheet, words_in
 from tests.tools import need
 
-pytestmark = pytest.mark.pages
 OWN = {
     "body_font": "方正仿宋简体",
     "line_spacing": "28",

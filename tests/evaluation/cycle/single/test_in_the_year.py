@@ -35,7 +35,7 @@ from voting.models import Poll
 from workflows.overview.subordinates import progress_of_subordinates
 from workflows.overview.year import Year
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 THREE = ["好", "中", "差"]
 
 

@@ -17,7 +17,7 @@ from tests.evaluation.cycle.single.typed import answers, confirming, day, hold, 
 from tests.factories import open_report
 
 __all__ = ["year"]
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 MARKS = [
     ("1970-03", "1981-11"),
     ("1", "2"),

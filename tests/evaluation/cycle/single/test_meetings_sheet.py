@@ -15,7 +15,7 @@ from tests.people import make_deputy
 from tests.tabs import Tab
 
 __all__ = ["year"]
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def opened(clerk, plan):

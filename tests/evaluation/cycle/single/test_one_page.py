@@ -23,7 +23,6 @@ from tests.evaluation.cycle.single.typed import NAMES, answers, day, hold, pack,
 from tests.tabs import Tab
 from voting.models import Poll
 
-pytestmark = pytest.mark.pages
 BALLOT = "本票不记名"
 
 

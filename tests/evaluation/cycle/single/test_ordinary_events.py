@@ -21,7 +21,7 @@ from voting.models import Poll
 from voting.queries.results import book_bytes, certified_tally, totals_bytes
 from voting.verify import verify
 
-pytestmark = [pytest.mark.django_db, pytest.mark.pages, pytest.mark.slow]
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FORM = "application/x-www-form-urlencoded"
 USUAL = {"voting_by": "phone", "voters": "6", "reporting": "、".join(NAMES[:3])}
 

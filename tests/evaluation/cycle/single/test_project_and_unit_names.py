@@ -13,7 +13,6 @@ from evaluation.cycle.result.tally.upload import read_tally
 from tests.evaluation.cycle.review.reviews import running_review
 from tests.evaluation.cycle.single.typed import answers, confirming, day, hold, pack, revise, sheet
 
-pytestmark = pytest.mark.pages
 THINGS = [
     "居家养老、助餐服务点建设",
     "农村公路提档 30 公里",

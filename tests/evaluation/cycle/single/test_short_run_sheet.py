@@ -9,7 +9,7 @@ from evaluation.cycle.meeting.queries import attendance_of, open_step
 from evaluation.cycle.single.actions import prepare_phones
 from tests.evaluation.cycle.single.typed import NAMES, day, hold
 
-pytestmark = [pytest.mark.django_db, pytest.mark.pages, pytest.mark.slow]
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture

@@ -30,7 +30,7 @@ from tests.evaluation.cycle.single.typed import confirming, day, hold, pack, pap
 from tests.factories import make_assessment, make_plan
 from workflows.processes import cycle_of
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 NAMES = "唐小溪、石晚晴"
 
 

@@ -6,7 +6,7 @@ from django.urls import reverse
 from evaluation.cycle.meeting.models import RecordedTally
 from tests.evaluation.cycle.single.typed import day, hold, paper, sheet
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 BALLOTS = "11\n１ ２\n\n20\n39\n*"
 FIVE = {"present": 5, "issued": 5, "returned": ""}
 

@@ -25,7 +25,7 @@ from tests.evaluation.cycle.single.typed import confirming, day, hold, pack, pap
 from tests.factories import make_plan
 from tests.golden.reading_back import lines_of
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def said(facts):

@@ -47,7 +47,6 @@ def test_a_number_of_voters(typed, number):
 
 
 @pytest.mark.slow
-@pytest.mark.pages
 @pytest.mark.parametrize(
     ("reporting", "voters", "lines", "asked"),
     [
@@ -75,7 +74,6 @@ def test_a_job_after_a_name_is_no_person(job):
 
 
 @pytest.mark.slow
-@pytest.mark.pages
 @pytest.mark.parametrize(
     ("reporting", "asked"),
     [
@@ -98,7 +96,6 @@ def test_a_word_that_may_be_a_post_is_asked_about_before_it_becomes_a_person(peo
 
 
 @pytest.mark.slow
-@pytest.mark.pages
 @pytest.mark.parametrize(
     "typed",
     [
@@ -119,7 +116,6 @@ def test_a_pasted_guest_attends_without_a_vote(clerk, typed):
 
 
 @pytest.mark.slow
-@pytest.mark.pages
 def test_a_remark_that_may_be_meant_for_a_whole_line_is_asked_about(clerk):
     voters = "\n".join([*OTHERS, "李明、罗刚列席"])
     assert "李明参加测评" in clerk.post(reverse("hold_meeting"), answers(reporting="乔本", voters=voters)).text

@@ -9,7 +9,7 @@ from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import rules_of
 from tests.evaluation.cycle.single.typed import answers, confirming, hold, pack
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 PROJECTS = {"subjects": "matter", "ballot_kind": "choose", "seats": 1, "reporting": "供水\n托育", "evaluators": ""}
 MEMBERS = [f"闻{given}川" for given in "春夏秋冬东南西"]
 

@@ -37,7 +37,6 @@ from tests.factories import (
 )
 from tests.people import People
 
-pytestmark = pytest.mark.pages
 MOST_QUERIES = 5
 PAGES = {
     "public_home": (),

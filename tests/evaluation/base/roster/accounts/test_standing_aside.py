@@ -19,8 +19,6 @@ from evaluation.cycle.result.queries import visible_to
 from tests.architecture.test_own_case import linked_in_a_year, named_at_a_single_meeting
 from tests.people import join, make_deputy, sign_in
 
-pytestmark = pytest.mark.pages
-
 
 def organiser(people, name, phone=""):
     user = User.objects.create_user(username="jingban", name=name, phone=phone)

@@ -36,7 +36,7 @@ from tests.evaluation.cycle.single.test_taking_back import take_back
 from tests.evaluation.cycle.single.typed import confirming, day, hold, pack
 from tests.factories import with_objections
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

@@ -11,8 +11,6 @@ from tests.evaluation.cycle.ballots.counted import record
 from tests.evaluation.cycle.single.typed import day, hold
 from tests.factories import open_report
 
-pytestmark = pytest.mark.pages
-
 
 @pytest.mark.slow
 @pytest.mark.parametrize(

@@ -19,7 +19,7 @@ from tests.evaluation.cycle.archive.kept import run_comparisons
 from tests.evaluation.cycle.result.sheets import days_ago, signed_sheet
 from tests.factories import make_assessment, make_plan
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

@@ -33,7 +33,7 @@ from tests.evaluation.cycle.archive.signed import PDF
 from tests.evaluation.cycle.single.typed import confirming, day, hold, paper
 from tests.evaluation.outcomes.points.office import as_shown
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

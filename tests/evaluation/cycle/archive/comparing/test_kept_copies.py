@@ -32,7 +32,7 @@ from tests.evaluation.cycle.single.typed import confirming, day, hold, pack, pap
 from tests.evaluation.outcomes.points.office import as_shown
 from workflows.jobs.run import run
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 NAMES = "柳承安、石晚晴"
 MADE = "无留存件，归档时据记录补制"
 

@@ -29,7 +29,7 @@ from tests.evaluation.cycle.result.sheets import days_ago, signed_sheet
 from tests.evaluation.cycle.single.typed import confirming
 from tests.factories import make_assessment, make_plan
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def days():

@@ -7,7 +7,7 @@ from documents.preview import preview_of
 from tests.evaluation.cycle.archive.signed import PDF, upload
 from tests.evaluation.cycle.meeting.views import Make
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.pages]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.mark.slow

@@ -21,7 +21,6 @@ from voting.actions.print_slips import print_slips
 from voting.actions.update_roll import update_roll
 from voting.models import Officer, PollEvent, RollEntry
 
-pytestmark = pytest.mark.pages
 Make = Callable[..., Hall]
 SignedIn = Callable[..., Client]
 

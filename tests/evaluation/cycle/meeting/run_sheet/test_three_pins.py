@@ -13,7 +13,7 @@ from voting.errors import BadPin, BoxNotReleased, PinChosen, PinNotChosen
 from voting.models import Poll
 from voting.states import Role, State
 
-pytestmark = [pytest.mark.django_db, pytest.mark.pages, pytest.mark.slow]
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 PINS = ("271828", "314159")
 BALLOTS = ("00", "00", "00", "01", "12")

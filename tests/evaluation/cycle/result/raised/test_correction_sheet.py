@@ -20,7 +20,7 @@ from evaluation.cycle.result.papers.raised import opinion_summary
 from tests.factories import group_opinions, make_assessment, make_plan, release_opinion
 from tests.tabs import Tab
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

@@ -29,7 +29,7 @@ from tests.golden.reading_back import lines_of
 from tests.menus import QUERIES_OF_MENU
 from workflows.overview.year import Year
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ from evaluation.cycle.result.papers.raised import opinion_summary
 from tests.factories import make_assessment, make_plan
 from tests.tabs import Tab
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 TANG, OTHER = "唐小溪", "阿依古丽·买买提"
 COLUMNS = ("about", "text", "nature", "channel", "day")
 

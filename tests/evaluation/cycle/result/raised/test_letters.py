@@ -48,7 +48,7 @@ from tests.golden.reading_back import lines_of
 from tests.people import sign_in
 from tests.tabs import Tab
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def asked(here):

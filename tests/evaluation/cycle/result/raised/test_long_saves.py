@@ -60,7 +60,6 @@ def test_ticked_rows_cost_few_queries(people, signed_in):
 
 
 @pytest.mark.slow
-@pytest.mark.once
 @pytest.mark.django_db(transaction=True)
 def test_a_save_that_has_waited_too_long_comes_back_as_it_was_typed(people, signed_in):
     town = Town(people, signed_in)

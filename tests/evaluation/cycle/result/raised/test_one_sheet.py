@@ -25,7 +25,7 @@ from tests.evaluation.cycle.result.raised.town import OTHER, TANG
 from tests.evaluation.cycle.result.sheets import days_ago
 from tests.tabs import Tab
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 WAYS = {"visit": "走访", "comment": "会上评议", "ballot": "票面意见"}
 
 

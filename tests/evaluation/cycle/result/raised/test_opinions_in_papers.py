@@ -24,8 +24,6 @@ from tests.evaluation.cycle.result.sheets import days_ago
 from tests.factories import make_assessment, make_plan
 from tests.golden.reading_back import lines_of
 
-pytestmark = pytest.mark.pages
-
 
 @pytest.fixture
 def town(people, signed_in):

@@ -21,7 +21,7 @@ from tests.evaluation.cycle.result.raised.town import TANG, Town
 from tests.evaluation.cycle.result.sheets import days_ago
 from tests.golden.reading_back import lines_of
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

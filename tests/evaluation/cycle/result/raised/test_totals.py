@@ -23,7 +23,7 @@ from tests.evaluation.cycle.result.raised.town import Town
 from workflows.overview.year import Year
 from workflows.overview.year_charts import YearCharts
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 REFERRED = {"state": "referred", "state_reason": "县纪委"}
 
 

@@ -18,7 +18,7 @@ from evaluation.cycle.result.raised.ranking import rank_topics
 from tests.evaluation.cycle.opinion.reading import LAMPS, WATER, arrive, cell, sheet, tick
 from tests.factories import make_assessment, make_plan
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 CONTACT = "代表联系选民不够"
 UNSORTED = {"is_problem": False, "is_praise": None}
 

@@ -13,7 +13,7 @@ from tests.evaluation.cycle.ballots.counted import add_vote, page_text
 from tests.evaluation.cycle.single.typed import day, hold, pack, paper, words_in
 from tests.tabs import Tab
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 PILES = "11*3\n２１×２\n30\n**2"
 
 

@@ -17,7 +17,7 @@ from tests.evaluation.cycle.single.typed import day
 from tests.people import sign_in
 from tests.tabs import Tab
 
-pytestmark = [pytest.mark.pages, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 LABEL = "宣布日期"
 
 

@@ -272,7 +272,6 @@ def test_the_sheet_that_is_signed_in_the_hall_leaves_the_announcing_to_the_chair
 
 
 @pytest.mark.slow
-@pytest.mark.pages
 @pytest.mark.parametrize("rows", [(0,), (0, 1)])
 def test_a_published_result_that_is_corrected_stays_in_its_bulletin(people, rows):
     entered, clerk = Entered(people), sign_in(people.insider)

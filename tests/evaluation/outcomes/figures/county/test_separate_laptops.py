@@ -11,7 +11,7 @@ from django.urls import reverse
 from tests.evaluation.outcomes.figures.county import story
 from tests.throwaway import run_with_children
 
-pytestmark = [pytest.mark.slow, pytest.mark.once]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")

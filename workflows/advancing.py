@@ -15,6 +15,7 @@ from evaluation.base.core.undoing.way_back import UNCHANGING
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.seats.changes import SeatChange
+from evaluation.cycle.archive.models import Paper
 from evaluation.cycle.archive.transitions import FILE_PAPER, SEAL, SUPPLEMENT
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.opinion.models import Opinion
@@ -33,8 +34,6 @@ Rounds = dict[int, int | None]  # assessment ID → the ID of its deputy group
 
 def on_event(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Refresh the to-dos and processes that a logged action may have changed. This receives `event_logged`."""
-    if action == FILE_PAPER.name:  # no to-do waits for a filed paper
-        return
     for target in targets:
         model = target._meta.model  # noqa: SLF001 - `request.user` is a lazy object of another type
         if todos.has_todos(model) and not isinstance(target, Plan | Assessment):  # these two are refreshed below
@@ -82,7 +81,10 @@ def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
     affected: dict[Plan, Rounds] = defaultdict(dict)
     for target in targets:
         match target:
-            case Plan() | Meeting() if action in UNCHANGING:  # printing or reminding
+            case Plan() | Meeting() | Paper() if action in {
+                *UNCHANGING,
+                FILE_PAPER.name,
+            }:  # printing, reminding, filing
                 continue
             case Plan() if action == SUPPLEMENT.name:  # there is one for each deputy, and it changes no deputy's to-dos
                 affected[target] |= {}

@@ -171,7 +171,7 @@ def test_every_frame_of_a_page_has_the_notice():
         file for layer in ("config", "workflows", "evaluation", "voting") for file in (ROOT / layer).rglob("*.html")
     ]
     lacking = {file.name for file in frames if "<body" in (text := file.read_text()) and "demonstration" not in text}
-    assert lacking == {"mail.html"}
+    assert lacking == {"mail.html", "paper_view.html"}  # the latter is drawn inside a page that has it
 
 
 def test_a_full_disk_is_named_to_a_voter(rf):

@@ -3,9 +3,14 @@
 Celery's command line would load an interactive shell of 10 MB. Its `--beat` forks a process, and refuses on Windows.
 """
 
+from typing import TYPE_CHECKING, cast
+
 from celery.beat import EmbeddedService
 
 from config.celery import app
+
+if TYPE_CHECKING:
+    from threading import Thread
 
 
 def main() -> None:
@@ -18,7 +23,8 @@ def main() -> None:
         loglevel="WARNING",
         quiet=True,
     )
-    EmbeddedService(app, thread=True, scheduler_cls=app.conf.beat_scheduler).start()
+    clock = cast("Thread", EmbeddedService(app, thread=True, scheduler_cls=app.conf.beat_scheduler))
+    clock.start()
     worker.start()
     raise SystemExit(worker.exitcode)
 

@@ -1,6 +1,7 @@
 """Each page, save, import and download of a town and of a county, at the usual size and at ten times that. On SQLite.
 
-    python -m tests.bench.offices town      # or county
+    python -m tests.bench.offices town              # or county
+    python -m tests.bench.offices town f43b4510b    # also ÷ that commit, whose own benchmark runs on the other core
 
 The simulation's clerk works through a year on paper, and every request that she sends is timed. Then she imports the
 rest of the roster, earlier reports, a ledger and suggestions. Whatever links lead to is opened when the votes are
@@ -12,6 +13,8 @@ nothing may take more than ten times as long.
 
 import re
 import sqlite3
+import statistics
+import subprocess
 import sys
 import tempfile
 import time
@@ -33,6 +36,7 @@ from django.urls import resolve, reverse
 from evaluation.outcomes.points.schemes import presets
 from tests.bench.budgets import PAGE_MS, SHEET_MS, TENFOLD
 from tests.bench.pages import set_up
+from tests.bench.sources import sources
 from tests.bench.tables import name as name_of
 from tests.simulation import model
 from tests.simulation.story import Story
@@ -52,6 +56,7 @@ STORIES = {  # each group has its own meeting, because one meeting hears at most
 }
 SCALES = {"town": model.GRADES, "county": ("满意", "基本满意", "不满意")}
 VISITS_A_DEPUTY = 6  # rows of the ledger
+LINE = re.compile(r"^(.+): (\d+) ms, \d+ queries; tenfold: (\d+) ms", re.MULTILINE)
 
 
 class Cost(NamedTuple):
@@ -258,18 +263,42 @@ def is_over(name, usual, tenfold):
     return (budget and usual.milliseconds > budget) or tenfold.milliseconds > max(TENFOLD * usual.milliseconds, PAGE_MS)
 
 
-def main(level):
+def report(level):
+    """Return the lines about this code, and how many requests are over their budget."""
     with tempfile.TemporaryDirectory() as folder:
         set_up(Path(folder), f"sqlite:///{folder}/db.sqlite3")
         tenfold = costs_of(level, Size(*(TENFOLD * count for count in USUAL[level])))  # it pays for the warming up
         usual = costs_of(level, USUAL[level])
     names = sorted(usual.keys() & tenfold.keys(), key=usual.get, reverse=True)
     over = [name for name in names if is_over(name, usual[name], tenfold[name])]
-    for name in names:
-        sys.stdout.write(f"{name}: {usual[name]}; tenfold: {tenfold[name]}{' <' * (name in over)}\n")
-    sys.stdout.write(f"{len(over)} of {len(names)} are over their budget.\n")
+    lines = [f"{name}: {usual[name]}; tenfold: {tenfold[name]}{' <' * (name in over)}\n" for name in names]
+    return f"{''.join(lines)}{len(over)} of {len(names)} are over their budget.\n", len(over)
+
+
+def ratios(present, earlier):
+    """Yield, for the requests that both reports have, present ÷ earlier at both sizes; then the medians by kind."""
+    now, then = ({name: times for name, *times in LINE.findall(text)} for text in (present, earlier))
+    by_kind = defaultdict(list)
+    for name in (name for name in now if name in then):
+        usual, tenfold = (int(one) / max(int(other), 1) for one, other in zip(now[name], then[name], strict=True))
+        by_kind[name.split()[0]].append((usual, tenfold))
+        yield f"{name}: {usual:.2f}; tenfold: {tenfold:.2f}\n"
+    for kind, pairs in by_kind.items():
+        usual, tenfold = map(statistics.median, zip(*pairs, strict=True))
+        yield f"median of {len(pairs)} of the kind {kind}: {usual:.2f}; tenfold: {tenfold:.2f}\n"
+
+
+def main(level, earlier=""):
+    with sources(earlier) as (_present, *others):
+        command = [".venv/bin/python", "-m", "tests.bench.offices", level]
+        beside = [subprocess.Popen(command, cwd=source, stdout=subprocess.PIPE, text=True) for source in others]
+        text, over = report(level)
+        sys.stdout.write(text)
+        for process in beside:
+            before = process.communicate()[0]
+            sys.stdout.writelines([f"\n÷ {earlier}, where {before.splitlines()[-1]}\n", *ratios(text, before)])
     return int(bool(over))
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1]) if sys.argv[1:] in ([level] for level in USUAL) else __doc__)
+    sys.exit(main(*sys.argv[1:]) if sys.argv[1:2] in ([level] for level in USUAL) else __doc__)

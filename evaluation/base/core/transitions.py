@@ -239,7 +239,7 @@ class _Checked:
         is_meant = transition is self.transition and _capacity(by) == _capacity(self.by)
         if not (is_meant and self.repeatedly):
             del self.rows[asked.pk]
-        return cast("M", row) if is_meant else None
+        return row if is_meant else None
 
 
 _checked: ContextVar[_Checked | None] = ContextVar("checked_rows", default=None)

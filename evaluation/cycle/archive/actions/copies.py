@@ -218,8 +218,9 @@ def compare_copies(copies: QuerySet[KeptCopy]) -> None:
     held: dict[tuple[int | None, int | None], list[int]] = defaultdict(list)
     for number, plan, congress in copies.values_list("pk", "plan", "congress"):
         held[plan, congress].append(number)
-    for (plan, congress), numbers in held.items():
-        build_each(Plan.objects.get(pk=plan) if plan else Congress.objects.get(pk=congress or 0), numbers, _compare)
+    for (plan_id, congress_id), numbers in held.items():
+        holder = Plan.objects.get(pk=plan_id) if plan_id else Congress.objects.get(pk=congress_id or 0)
+        build_each(holder, numbers, _compare)
 
 
 def _compare(holder: Holder, number: int) -> Write | None:

@@ -1,4 +1,4 @@
-"""The examples in numbers of docs/reference/rules.md come out of the product as the page gives them."""
+"""The examples in numbers of docs/reference/rules/ come out of the product as the pages give them."""
 
 import json
 from datetime import date, datetime, time
@@ -32,9 +32,9 @@ VOTES = ("满意", 14), ("基本满意", 10), ("不满意", 1)
 TOLD_ON = date(2025, 6, 3)
 
 
-def assert_in_both_languages(words):
-    for name in ("rules.md", "rules.zh-CN.md"):
-        assert words in (ROOT / "docs/reference" / name).read_text(encoding="utf-8"), name
+def assert_in_both_languages(page, words):
+    for name in (f"{page}.md", f"{page}.zh-CN.md"):
+        assert words in (ROOT / "docs/reference/rules" / name).read_text(encoding="utf-8"), name
 
 
 def noon(day):
@@ -87,8 +87,8 @@ def test_one_deputys_work_and_votes_become_points_and_a_band(people, time_machin
     page = sign_in(people.insider).get(reverse("deputy_appraisal", args=[appraisal.code, people.deputy_mandate.pk]))
     mark = "(14 × 100 + 10 × 60 + 1 × 0) ÷ 25 = 80"
     assert mark in page.text
-    assert_in_both_languages(mark)
-    assert_in_both_languages("80 × 50% + 68 × 50% = 74")
+    assert_in_both_languages("appraisal", mark)
+    assert_in_both_languages("appraisal", "80 × 50% + 68 × 50% = 74")
 
 
 @pytest.mark.parametrize(("answer", "total"), [(LEDGER, 12), (RECORDS, 8), (BOTH, 20)])
@@ -114,5 +114,5 @@ def test_three_towns_are_summed(people):
     assert reported == {"青禾镇": 10, "白石镇": 6, "松溪镇": 5, "本级": 3, "减：重复计入的代表": -1, "合计": 23}
     of_county, of_towns = tables_of_levels(county.account)
     assert (of_county.rows[-1][1:5], of_towns.rows[-1][2]) == ([12, 6, 6, 50], 17)
-    assert_in_both_languages("| 6 | 17 | 23 |")
-    assert_in_both_languages("6 ÷ 12 = 50%")
+    assert_in_both_languages("returns", "| 6 | 17 | 23 |")
+    assert_in_both_languages("returns", "6 ÷ 12 = 50%")

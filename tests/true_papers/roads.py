@@ -333,7 +333,7 @@ class Afterwards:
 
     def _statistics(self) -> list[str]:
         parts = all_parts(self.congress, ENTERED_ON.year)
-        return [*map(str, parts), *map(str, self._year().figures)]
+        return [*map(str, parts), *(f"{figure['label']} {figure['value']}" for figure in self._year().figures)]
 
     def _stages(self) -> list[str]:
         return [f"{stage['label']} {stage['state']} {stage['when']}" for stage in self._year().stages]

@@ -97,7 +97,7 @@ def test_the_last_settled_item_of_a_finished_year_files_a_supplement(finished, p
     assert reverse("supplement", args=[bundle.pk, 1]) in office.get(reverse("archive", args=[plan.code])).text
 
 
-def test_deputies_who_are_settled_together_get_one_ledger_and_refresh_no_other_deputy(finished, people):
+def test_deputies_who_are_settled_together_get_one_ledger_and_refresh_no_deputy(finished, people):
     plan, by = finished.plan, people.insider
     Plan.objects.update(published_at=timezone.now())
     other = make_assessment(plan, people.other_mandate)
@@ -121,7 +121,7 @@ def test_deputies_who_are_settled_together_get_one_ledger_and_refresh_no_other_d
             run(job.pk)
     sealed = [files_in(supplement) for supplement in Supplement.objects.order_by("number")]
     assert [any(name.startswith("整改台账") for name in files) for files in sealed] == [False, True]
-    assert max(len(call.args[1]) for call in refresh.call_args_list) == 1
+    assert not refresh.called
 
 
 def test_a_report_after_sealing_waits_for_a_supplement(finished, people):

@@ -98,7 +98,7 @@ def test_a_letter_signed_before_its_meeting_or_its_draft_is_questioned(about, cl
 
 
 @pytest.mark.parametrize("added_later", [False, True])
-def test_a_problem_deleted_after_sealing_outdates_what_was_archived(about, people, clerk, added_later):
+def test_a_problem_deleted_after_sealing_is_named_on_the_archives_page(about, people, clerk, added_later):
     by, page = people.insider, reverse("archive", args=[about.plan.code])
     item = add_item(assessment=about, problem="走访偏少", by=by)
     clerk.get(reverse("paper", args=[about.plan.code, "ledger"]))
@@ -108,8 +108,7 @@ def test_a_problem_deleted_after_sealing_outdates_what_was_archived(about, peopl
         type(item).objects.update(made_at=timezone.now() + timedelta(seconds=1))
     delete_item(item=item, by=by)
     run_comparisons()
-    outdated = set(KeptCopy.objects.exclude(outdated_digest="").values_list("key", flat=True))
-    assert outdated == {"upward"}
+    assert KeptCopy.objects.get(key="upward").outdated_digest == "", "it has no problem's words, and counts may move on"
     assert ("封存后删除了问题" in clerk.get(page).text) != added_later
 
 

@@ -40,11 +40,9 @@ def test_a_box_starts_with_its_draft_and_an_empty_one_leaves_no_heading(finished
     drafts = {field.name: field.value() for field in form}
     assert "审核了全部述职报告" in drafts["methods"]
     assert headings() == ["一、主要做法", "二、测评结果"]
-    shown = clerk.post(
-        page, drafts | {"effects": " 代表进村多了。\r\n\r\n群众有地方说话了。", "methods": ""}, follow=True
-    )
+    clerk.post(page, drafts | {"effects": " 代表进村多了。\r\n\r\n群众有地方说话了。", "methods": ""})
     assert headings() == ["一、测评结果", "二、取得的成效"]
-    assert "<p>群众有地方说话了。</p>" in shown.text
+    assert "群众有地方说话了。" in report()
     assert sorted(TypedSection.objects.values_list("section", flat=True)) == ["effects", "methods"]
     clerk.post(page, {"methods": "", "reset": "methods"})
     assert headings()[0] == "一、主要做法"

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from documents.forms.sent_once import SHEET_MARK
 from evaluation.base.table_reader.common_columns import DAY, DEPUTY
 from evaluation.base.table_reader.layouts import NO, NUMBERING, YES
-from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, OwnTickCell, SubjectCell, TextCell
+from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, OpenChoiceCell, OwnTickCell, SubjectCell, TextCell
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
@@ -144,6 +144,8 @@ def _control(row: SheetRow, column: _Column, label: str, errors: Sequence[Any] |
     if column.placeholder and kind is not forms.CheckboxInput:
         attributes["placeholder"] = field.widget.attrs.get("placeholder", column.placeholder)
     attributes = {"name": cell.html_name, **field.widget.attrs, **attributes}
+    if isinstance(field, ChoiceCell) and not isinstance(field, OpenChoiceCell):  # the save names any other text
+        attributes.pop("maxlength", None)
     if "maxlength" in attributes:
         attributes["data-longest"] = attributes.pop("maxlength")
     written = "".join(f' {name}="{escape(str(value))}"' for name, value in attributes.items() if value != "")

@@ -14,7 +14,7 @@ from django.db.utils import ConnectionHandler
 from django.utils import timezone
 
 from config import upgrading
-from config.backups import copies, retention
+from config.backups import copies, integrity, retention
 from config.backups import file as backup
 from config.options.databases import database
 
@@ -27,7 +27,7 @@ def laptop(settings, tmp_path, monkeypatch, django_db_blocker):
     (tmp_path / "files").mkdir()
     (tmp_path / "files" / "plan.docx").write_text("plan")
     connection = DatabaseWrapper(ConnectionHandler({"default": database(environ.Env(), tmp_path)}).settings["default"])
-    for module in (copies, backup):
+    for module in (copies, backup, integrity):
         monkeypatch.setattr(module, "connection", connection)
     monkeypatch.setattr(copies, "referenced_files", set)
     with django_db_blocker.unblock(), closing(connection):

@@ -12,6 +12,7 @@ from django.db.backends.sqlite3.base import DatabaseWrapper
 from django.db.utils import ConnectionHandler
 
 from config.backups import file as backup
+from config.backups import integrity
 from config.options.databases import database
 from documents.errors import Refusal
 from voting import database as maintenance
@@ -27,7 +28,7 @@ def shipped(tmp_path, settings, monkeypatch, django_db_blocker):
     monkeypatch.delenv("DATABASE_URL", raising=False)
     settings.DATA_DIR = tmp_path
     connection = DatabaseWrapper(ConnectionHandler({"default": database(environ.Env(), tmp_path)}).settings["default"])
-    for module in (maintenance, backup):
+    for module in (maintenance, backup, integrity):
         monkeypatch.setattr(module, "connection", connection)
     with django_db_blocker.unblock(), closing(connection):
         connection.cursor().execute("CREATE TABLE t (n)")

@@ -32,8 +32,8 @@ def reads_each_row(clerk, cells_for=lambda _text: {}):
         text = row.query_selector("[name$='-text']").input_value()
         handling = next((handling for words, handling in PUT_AWAY.items() if words in text), None)
         cells = dict(zip(("outcome", "reason"), handling, strict=True)) if handling else cells_for(text)
-        if handling:
-            row.query_selector("[aria-expanded]").click()
+        if handling and (more := row.query_selector("[aria-expanded=false]")):  # an accusation comes unfolded
+            more.click()
         marked = [mark.inner_text() for mark in row.query_selector_all("mark")]
         plain = "，".join(clause for clause in text.split("，") if not any(words in clause for words in marked))
         for column, typed in (cells | {"text": plain} if marked and plain and not handling else cells).items():

@@ -83,8 +83,8 @@ def test_a_sheet_is_filled_in_by_keys_alone_and_grows(plan, clerk):
 
 
 def test_pasted_lines_find_their_rows_by_name_and_their_columns_by_heading(plan, clerk):
-    rows = [("序号", "姓名", "类别", "内容", "备注"), ("1", "岑雨禾", "履职问题", '"路灯\n""坏""了"', "已转办")]
-    rows += [("2", "闻书远", "表扬", "义诊", ""), ("3", "闻书远", "履职问题", "电话不通", "")]
+    rows = [("序号", "姓名", "类别", "内容", "备注"), ("1", "岑雨禾", "问题", '"路灯\n""坏""了"', "已转办")]
+    rows += [("2", "闻书远", "表扬", "义诊", ""), ("3", "闻书远", "问题", "电话不通", "")]
     paste(clerk.page.get_by_label("闻书远 内容"), rows)
     clerk.sees("已转办").presses("保存")
     assert texts(plan) == ["闻书远|义诊|praise", '岑雨禾（一组）|路灯\n"坏"了|problem', "闻书远|电话不通|problem"]

@@ -134,8 +134,9 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
     for name in PAGES:
         office.get(reverse("list_notices"))  # the first visit of a minute writes the session
         with CaptureQueriesContext(connection) as asked:
-            office.get(reverse(name), {"format": "xlsx"})
-        assert len(asked) <= MOST_QUERIES, f"the Excel file of {name}"
+            answer = office.get(reverse(name), {"format": "xlsx"})
+        is_page = answer.get("Content-Type", "").startswith("text/html")  # it has no export, and shows its menu
+        assert len(asked) <= (MOST_WITH_MENU if is_page else MOST_QUERIES), f"the Excel file of {name}"
     Todo.objects.update(due_on="2026-11-20")
     plan, everybody = organiser.congress.plans.get(year=2026), Todo.objects.values_list("pk", flat=True)
     with CaptureQueriesContext(connection) as asked:

@@ -49,11 +49,11 @@ def test_a_leader_who_did_not_comment_is_struck_out_with_the_tally(people, signe
     assert not AfterwardsForm(meeting=Meeting.objects.get())["commenting_leader"].is_hidden
 
 
-def test_the_minutes_of_a_review_name_the_speeches_of_its_plan_as_foreseen(people, signed_in):
+def test_the_minutes_of_a_review_say_nothing_of_speeches_that_were_not_recorded(people, signed_in):
     rate(running_review(people.insider), people.insider, 20)
     for kind in MINUTES:
         words = paper(signed_in(people.insider), Meeting.objects.get(), kind)
-        assert ("安排了听取调查报告" in words, "安排了表态发言" in words, "点评" in words) == (True, True, False)
+        assert ("测评" in words, "调查报告" in words, "表态" in words, "点评" in words) == (True, False, False, False)
 
 
 def test_a_review_asks_for_its_publication_and_the_bulletin_counts_all_who_reported(people, signed_in):

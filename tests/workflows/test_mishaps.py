@@ -24,6 +24,7 @@ from evaluation.base.core.recording import recording, recordings_of
 from evaluation.base.roster.models import User
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import Participation, PlanState
+from evaluation.cycle.rectification.matters.todos import FOLLOW, HAND_OVER
 from evaluation.cycle.rectification.models import Decision
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD, sign_in
@@ -250,7 +251,7 @@ def test_a_year_says_what_happened_and_always_has_a_next_step(scheme, seed, keys
     )
 
     output = Output(tmp_path)
-    assert (Plan.objects.get().state, Todo.objects.count()) == (PlanState.FINISHED, 0)
+    assert (Plan.objects.get().state, asked_of_the_year()) == (PlanState.FINISHED, [])
     assert sorted(row["mishap"] for row in output.rows) == sorted(keys)
     people = list(filter(None, output.person.values()))
     assert len(set(people)) == len(people)
@@ -286,7 +287,12 @@ def test_the_year_ends_though_problems_were_raised_about_the_deputy_who_resigns(
     gone = Assessment.objects.get(participation=Participation.WITHDRAWN)
     assert set(Decision.objects.filter(assessment=gone).values_list("outcome", flat=True)) == {"not_taken_up"}
     assert not gone.items.exists()
-    assert (Plan.objects.get().state, Todo.objects.count()) == (PlanState.FINISHED, 0)
+    assert (Plan.objects.get().state, asked_of_the_year()) == (PlanState.FINISHED, [])
+
+
+def asked_of_the_year():
+    """Public matters stay open after it."""
+    return list(Todo.objects.exclude(kind__in=(FOLLOW.name, HAND_OVER.name)).values_list("kind", flat=True))
 
 
 def begun(tmp_path, keys, seed=1, *, play_on=False):

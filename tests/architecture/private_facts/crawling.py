@@ -23,7 +23,7 @@ FIGURES = {
     if not TEXT_MARKER.fullmatch(marker.encode())
 }
 LINK = re.compile(r'(?:href|src|hx-get)="([^"#]+)')
-DRAWN_FILE = re.compile(rb'data-file="([^"]*)"')
+DRAWN_FILE = re.compile(rb'<div id="paper" [^>]*data-file="([^"]*)"')
 # In the list of filed papers, a file's size stands in the column before the last. It may happen to be a planted figure.
 SIZE_OF_PAPER = re.compile(rb'<c r="G\d+"[^>]*><v>\d+</v></c>')
 ARGUMENT = re.compile(r"<(?:\w+:)?\w+>")

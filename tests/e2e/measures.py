@@ -17,7 +17,7 @@ from playwright.sync_api import Browser, Error, Page, sync_playwright
 from tests.e2e.browser import ARGUMENTS, CHROMIUM, barriers
 
 SCREENS = {"desk": (1366, 657), "phone": (390, 780)}
-USERS = ("qinghe-organiser", "qinghe-0013", "baishi-organiser", "yunlan-organiser", "yunlan-0001")
+USERS = ("qinghe-organiser", "qinghe-0001", "baishi-organiser", "yunlan-organiser", "yunlan-0001")
 MOST_PAGES = 200  # of one person
 FACTS = """() => {
   const button = [...document.querySelectorAll("main .primary")].find((one) => one.checkVisibility());

@@ -19,11 +19,11 @@ TEXTS = {".py", ".po", ".html", ".toml", ".md", ".txt"}
 @pytest.mark.parametrize(
     ("today", "years"),
     [
-        (date(2027, 1, 1), {"qinghe": 2027, "yunlan": 2026, "baishi": 2026}),
-        (date(2027, 1, 6), {"qinghe": 2027, "yunlan": 2027, "baishi": 2026}),
-        (date(2027, 1, 31), {"qinghe": 2027, "yunlan": 2027, "baishi": 2027}),
-        (date(2028, 2, 29), {"qinghe": 2028, "yunlan": 2028, "baishi": 2028}),
-        (date(2027, 12, 31), {"qinghe": 2028, "yunlan": 2027, "baishi": 2027}),
+        (date(2027, 1, 1), {"baishi": 2027, "yunlan": 2026, "qinghe": 2026}),
+        (date(2027, 1, 6), {"baishi": 2027, "yunlan": 2027, "qinghe": 2026}),
+        (date(2027, 1, 31), {"baishi": 2027, "yunlan": 2027, "qinghe": 2027}),
+        (date(2028, 2, 29), {"baishi": 2028, "yunlan": 2028, "qinghe": 2028}),
+        (date(2027, 12, 31), {"baishi": 2028, "yunlan": 2027, "qinghe": 2027}),
     ],
 )
 def test_a_year_is_named_by_the_day_of_its_first_meeting(today, years):

@@ -15,8 +15,10 @@ from django.contrib.auth import get_user_model
 from evaluation.base.roster.actions.accounts import change_password
 from evaluation.base.roster.queries.people import memberships_of
 from evaluation.base.roster.states import Level, Role
+from evaluation.cycle.plan.own_steps.actions import StepTerms, add_own_step
 from evaluation.cycle.plan.schemes.shipped import presets
-from evaluation.cycle.plan.states import Process, Stage
+from evaluation.cycle.plan.states import Concerns, Process, Stage
+from evaluation.cycle.result.own_steps.actions import record_step
 from workflows.rehearsal import departments, last_year
 from workflows.rehearsal.clock import SHANGHAI, made_up_time
 from workflows.rehearsal.duty_year import bring_in_ledger, live_a_year
@@ -36,19 +38,20 @@ CARRY_OUT = "rectification.carry_out"
 # long enough ago that nothing which was played lies in the future
 OFFICES = (
     ("county", "yunlan", "云岚县人大常委会", Level.COUNTY, "meeting", 1, "cycle.meeting", 10_000),
-    ("town", "qinghe", "青禾镇人大", Level.TOWN, "drafting", 4, "cycle.ready", 14),
-    ("town", "baishi", "白石镇人大", Level.TOWN, "rectification", 6, CARRY_OUT, 10_000),
+    ("town", "qinghe", "青禾镇人大", Level.TOWN, "rectification", 6, CARRY_OUT, 10_000),
+    ("town", "baishi", "白石镇人大", Level.TOWN, "drafting", 4, "cycle.ready", 14),
 )
 COUNTY, FIRST_TOWN, SECOND_TOWN = CODES = tuple(code for _scheme, code, *_rest in OFFICES)
-# First and last day of stages, counted from today. One ends today, so each home page begins with the evaluation.
+# First and last day of stages, counted from today. Each home page begins with something that is due or late.
 DAYS = {
     COUNTY: {Stage.MEETING: (-1, 0)},
-    FIRST_TOWN: {Stage.REVIEW: (-4, 0)},
-    SECOND_TOWN: {Stage.RECTIFICATION: (-6, 0), Stage.ARCHIVE: (1, 20), Stage.REPORTING: (1, 20)},
+    FIRST_TOWN: {Stage.RECTIFICATION: (-6, 10), Stage.ARCHIVE: (11, 30), Stage.REPORTING: (11, 30)},
+    SECOND_TOWN: {Stage.REVIEW: (-4, 0)},
 }
 _WITH_POSTER = {"channels": ["visit", "forum", "web"]}  # so that one opinion can be followed by its look-up code
 _AS_THE_SCHEME = {"demanded": [], "objections": False}  # the county's year ends with its choice
 REVIEW_AGO, PROJECTS_AGO = 100, 12  # days since they were begun
+TIME_TO_POST = timedelta(days=10)
 EVENING = time(20)  # every activity of the day has begun
 
 
@@ -75,15 +78,15 @@ def demonstrate(out: Path, password: str, today: date, on_progress: OnProgress, 
 
 
 def parts(today: date, password: str) -> list[Part]:
-    """In their order: the county before its towns, and the quickest year before all else."""
+    """In their order: the county before its towns, and the first town as early as possible."""
     years, numbers = {}, {}
     for scheme, code, name, level, stage, ago, until, most in OFFICES:
         days = {key.value: (today + timedelta(a), today + timedelta(b)) for key, (a, b) in DAYS[code].items()}
         parent = "" if code == COUNTY else COUNTY
-        rules = _WITH_POSTER if code == SECOND_TOWN else {}
+        rules = _WITH_POSTER if code == FIRST_TOWN else {}
         year = numbers[code] = _year_of_meetings(scheme, stage, today - timedelta(days=ago))
         shift = today - timedelta(days=ago) - _first_day(scheme, stage, year)
-        office = Office(scheme, code, name, level, shift, rules, days, parent)
+        office = Office(scheme, code, name, level, shift, rules, days, parent, on_paper=code == FIRST_TOWN)
         make = partial(_year, year=year, until=until, most=most, password=password)
         years[code] = Part("year", office, _morning(date(year, *BEGINS[scheme]) + shift), make)
     county, town = years[COUNTY].office, years[FIRST_TOWN].office
@@ -107,7 +110,7 @@ def parts(today: date, password: str) -> list[Part]:
             for code in (FIRST_TOWN, COUNTY, SECOND_TOWN)
             for name, make in ALL_YEAR.items()
         ),
-        Part("return", years[SECOND_TOWN].office, last_night, _at_once(release_own_return)),
+        Part("return", town, last_night, _at_once(release_own_return)),
         Part("returns", county, last_night, _at_once(take_in_returns)),
     ]
 
@@ -138,7 +141,18 @@ def _year(world: World, on_progress: OnProgress, *, year: int, until: str, most:
     if until == CARRY_OUT:
         play(world, on_progress, beside=CARRY_OUT)
         spread_over_stages(world)
+        _begin_own_step(world)
     _open_accounts(world, password)
+
+
+def _begin_own_step(world: World) -> None:
+    """Each group is to post its results in its villages, and the first has done so."""
+    by, today = world.organiser, world.clock.today
+    terms = StepTerms(
+        "在选区张榜公布评议结果", after=Stage.MEETING, concerns=Concerns.GROUPS, due_on=today + TIME_TO_POST
+    )
+    step = add_own_step(plan=world.plan, terms=terms, by=by)
+    record_step(step=step, about=world.plan.assessments.earliest("order", "pk").group, day=today, by=by)
 
 
 def _review(world: World, on_progress: OnProgress) -> None:

@@ -87,7 +87,7 @@ def investigate(world: World, todo: OpenTodo) -> None:
         f"总体看，该局能够依法履行职责，年度重点工作有序推进。主要问题是{UNITS[todo.of_one.name][1]}。\n"
         "建议该局在工作报告中作出回应，并提出改进措施。"
     )
-    _record(world, todo, Step.INVESTIGATION, people="祝溪、何清", text=text)
+    _record(world, todo, Step.INVESTIGATION, people="祝样泉、何经办", text=text)
     _pass_on(world, todo)
 
 
@@ -131,7 +131,7 @@ def deliver(world: World, todo: OpenTodo) -> None:
     text = f"会议认为，{about.name}做了大量工作，但与群众的期望还有差距。会议要求，对照问题逐项整改，按期报告。"
     write_letter(result=about.result, text=text, by=by)
     code, number = proposed_number(world.congress, today.year)
-    sheet: Sheet = {"drafted_by": by.user.name, "drafted_on": today, "signed_by": "祝溪", "signed_on": today}
+    sheet: Sheet = {"drafted_by": by.user.name, "drafted_on": today, "signed_by": "祝样泉", "signed_on": today}
     issue_letter(
         congress=world.congress,
         plan=todo.plan,

@@ -18,8 +18,8 @@ REPORTED_BEFORE, REPORTING, STILL_DUE = 10, 12, 8
 COMMEND, CHOSEN_ON = "cycle.commend", (12, 10)
 TIME_TO_CHECK = timedelta(days=7)
 WELL_RATED = (0.85, 0.11, 0.035)  # how often each grade is marked
-LEADERS = (("沈远山", names.CHAIR), ("祝溪", "县人大常委会副主任"))
-GUESTS = (("陆观澜", "市人大常委会副主任"), ("夏至诚", "县委副书记"))
+LEADERS = (("沈样山", names.CHAIR), ("祝样泉", "县人大常委会副主任"))
+GUESTS = (("陆样澜", "市人大常委会副主任"), ("夏样诚", "县委副书记"))
 
 
 def enter_roster(world: World) -> None:

@@ -1,4 +1,4 @@
-"""Made-up people: no name here is anybody's on purpose."""
+"""Made-up people. The middle character of each name says “example”."""
 
 import csv
 import io
@@ -7,6 +7,7 @@ from random import Random
 
 FAMILY = "沈卓程苏温唐何卢纪祝关尚林叶江夏秦许顾方白石田柳云"
 GIVEN = "清和远舟映荷望舒采风向阳小溪知行若谷景明书白一鸣修竹听雨长青怀瑾"
+DEPUTY, VOTER, MEMBER = "示例样"  # one for each table, so that two tables share no name
 RIGHT_SPELLINGS = "玮珺昕堃"  # what offices tend to get wrong
 TRADES = ("教师", "个体户", "村干部", "农民", "医生", "社区干部", "企业职工", "退休干部")
 VILLAGES = ("柳湾村", "青石村", "南坪村", "杏林社区", "河口村")
@@ -27,18 +28,14 @@ Row = tuple[str, ...]
 
 
 class Names:
-    """Names that do not repeat."""
+    """Names that do not repeat. There are 800."""
 
-    def __init__(self, chance: Random) -> None:
-        self._chance = chance
-        self._given: set[str] = set()
+    def __init__(self, chance: Random, middle: str) -> None:
+        self._left = [f"{family}{middle}{given}" for family in FAMILY for given in GIVEN]
+        chance.shuffle(self._left)
 
     def new(self) -> str:
-        while True:
-            name = self._chance.choice(FAMILY) + "".join(self._chance.sample(GIVEN, 2))
-            if name not in self._given:
-                self._given.add(name)
-                return name
+        return self._left.pop()
 
 
 def respelt(name: str, taken: Sequence[str]) -> str:
@@ -54,7 +51,7 @@ def _phone(chance: Random) -> str:
 
 def county_deputies(chance: Random, year: int, *, size: int = 0, reported: int = 0) -> bytes:
     """City deputies as an office's table: CSV in UTF-8. The first `reported` of them reported the year before."""
-    names = Names(chance)
+    names = Names(chance, DEPUTY)
     head = ("序号", "姓名", "性别", "代表层级", "政治面貌", "工作单位及职务", "类别", "联系电话", "已述职年度")
     rows = [
         (
@@ -74,7 +71,7 @@ def county_deputies(chance: Random, year: int, *, size: int = 0, reported: int =
 
 def county_attendance(chance: Random, _year: int, *, leaders: Sequence[tuple[str, str]] = ()) -> bytes:
     """The committee and its guests, who do not vote. `leaders`: the name and post of the members who head the list."""
-    names = Names(chance)
+    names = Names(chance, MEMBER)
     heads = [(name, post, "") for name, post in leaders]
     members = [(names.new(), "县人大常委会委员", "") for _ in range(MEMBERS)]
     guests = [(names.new(), "乡镇人大主席", "列席") for _ in range(GUESTS)]
@@ -84,7 +81,7 @@ def county_attendance(chance: Random, _year: int, *, leaders: Sequence[tuple[str
 
 def town_deputies(chance: Random, year: int) -> bytes:
     """Town and district deputies in their groups, the first of each its leader; two thirds reported before."""
-    names = Names(chance)
+    names = Names(chance, DEPUTY)
     head = ("序号", "姓名", "性别", "代表小组", "选区", "代表层级", "小组职务", "联系电话", "已述职年度")
     rows: list[Row] = []
     for group in GROUPS:
@@ -109,7 +106,7 @@ def town_deputies(chance: Random, year: int) -> bytes:
 
 
 def town_voters(chance: Random, _year: int) -> bytes:
-    names = Names(chance)
+    names = Names(chance, VOTER)
     rows = [
         (
             str(n),

@@ -9,7 +9,6 @@ from evaluation.cycle.result.tally.signed_sheet import RatedDeputy, SignedSheet
 from voting.count.totals import SheetTotals, TotalsRow
 from workflows.rehearsal import ballots, incidents
 from workflows.rehearsal.clock import SHANGHAI
-from workflows.rehearsal.mishaps import Mishap
 from workflows.rehearsal.world import World
 
 if TYPE_CHECKING:
@@ -45,4 +44,3 @@ def hold_on_paper(world: World, meeting: Meeting) -> None:
     )
     world.clock.go_to(begins.date() + timedelta(days=1))
     record_tally(meeting=meeting, sheet=sheet, by=world.organiser)
-    world.mishaps.note(Mishap.TALLY_BY_HAND)

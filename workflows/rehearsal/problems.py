@@ -39,18 +39,19 @@ if TYPE_CHECKING:
     from evaluation.cycle.plan.models import Assessment
     from evaluation.cycle.rectification.models import Item
 
-DISPUTED, LEFT_OUT, NOT_TAKEN_UP = "通村公路边沟堵塞", "自来水夏季水压不足", "高速公路未设本地出口"
-MENDED = "文化广场照明损坏"
+DISPUTED, LEFT_OUT, NOT_TAKEN_UP = "群众反映的事未及时答复", "未到偏远村民小组走访", "缺席上年度人代会"
+MENDED = "接待日无人值守"
 # what the voter wrote → the office's wording
 FIVE = {
-    "进村那条路的边沟堵了，一下雨水就漫到路上。": DISPUTED,
-    "小广场的灯坏了两个月，晚上黑得很。": MENDED,
-    "卫生室下午总是没有人，拿药要白跑。": "村卫生室下午无人值守",
-    "一到夏天自来水就上不了二楼。": LEFT_OUT,
-    "高速从门口过，却没有给我们留个口子。": NOT_TAKEN_UP,
+    "开春跟他反映的事，到现在也没个回话。": DISPUTED,
+    "接待日去了两回，门都锁着，白跑一趟。": MENDED,
+    "他提的建议年年一个样，没有一条说到点子上。": "所提建议针对性不强",
+    "一年到头没见他来我们山上这个组走一走。": LEFT_OUT,
+    "听人讲去年开人代会，他一天也没去。": NOT_TAKEN_UP,
 }
-_LAMPS, _USUAL_MEASURE = "联系镇城管办更换灯具，明确专人每月巡查。", "列出清单，逐月落实，结果告知提意见的群众。"
-WHY_NOT = "属省级规划事项，已向上级交通部门反映"
+_ON_DUTY = "每周三在代表联络站值班，有事请人代班并提前告知。"
+_USUAL_MEASURE = "列出清单，逐月落实，结果告知提意见的群众。"
+WHY_NOT = "经查会议签到册，该代表全程出席"
 _HAS_LEFT = "代表资格已终止，已转有关部门办理"
 
 
@@ -95,7 +96,7 @@ def plan_items(world: World, todo: OpenTodo) -> None:
         soon = world.clock.today + timedelta(days=world.chance.randint(5, 9))
         plan_item(
             item=item,
-            measure=_LAMPS if _is_about_the_lamps(item) else _USUAL_MEASURE,
+            measure=_ON_DUTY if _is_about_reception(item) else _USUAL_MEASURE,
             responsible=about.subject.name,
             due_on=incidents.next_spring(world) if late else soon,
             lock_version=item.lock_version,
@@ -146,13 +147,13 @@ def sign_off(world: World, todo: OpenTodo) -> None:
         sign_off_item(item=item, by=world.as_reviewer(todo.of_one))
         voter = world.voters[DISPUTED] if world.voters and item.problem == DISPUTED else None
         if voter and is_followed(voter.opinion) and world.clock.today <= last_look_up_day(voter.opinion):
-            note, system = "坡下那一段还是积水。", system_membership(world.congress)
+            note, system = "我们坡下这几户还是没人来说过。", system_membership(world.congress)
             confirm_resolved(code=voter.private_code, resolved=False, note=note, by=system)
 
 
 @plays("rectification.rule_on_disputes")
 def rule_on_disputes(world: World, todo: OpenTodo) -> None:
-    reason = "经现场查看，边沟已全部疏通；坡下积水系路面沉降，已另行列入养护计划。"
+    reason = "经核对走访记录，已向反映问题的群众当面答复；坡下几户另行安排走访。"
     for item in account_of(todo.of_one).awaiting_ruling:
         for dispute in item.disputes.filter(state="waiting"):
             uphold_item(dispute=dispute, reason=reason, passed_on=dispute.note, by=world.organiser)
@@ -161,13 +162,13 @@ def rule_on_disputes(world: World, todo: OpenTodo) -> None:
 def spread_over_stages(world: World) -> None:
     """Of the items under way, in turn one stays so, and one each is submitted, returned and signed off.
 
-    The first deputy also gets a problem that is still to be planned.
+    The first deputy also gets a problem that is still to be planned, and the last a measure for the next day.
     """
     listed = world.plan.assessments.filter(items__state="under_way").distinct().order_by("order", "pk")
     items = [(about, item) for about in listed for item in about.items.filter(state="under_way").order_by("pk")]
     world.clock.go_to(world.clock.today + timedelta(days=2))
     for (about, item), stage in zip(items, cycle(("handed_in", "returned", "closed", "under_way"))):
-        if _is_about_the_lamps(item):
+        if _is_about_reception(item):
             _mend(world, item)
             continue
         deputy, reviewer = world.as_deputy(about), world.as_reviewer(about)
@@ -179,9 +180,22 @@ def spread_over_stages(world: World) -> None:
         if stage == "closed":
             sign_off_item(item=item, by=reviewer)
     add_item(assessment=items[0][0], problem="代表联系方式未在选区公布", by=world.organiser)
+    _promise_for_tomorrow(world, items[-1][0])
 
 
-def _is_about_the_lamps(item: Item) -> bool:
+def _promise_for_tomorrow(world: World, about: Assessment) -> None:
+    item = add_item(assessment=about, problem="人代会精神未向选民传达", by=world.organiser)
+    plan_item(
+        item=item,
+        measure="到所联系的两个村各开一次院坝会，传达会议精神。",
+        responsible=about.subject.name,
+        due_on=world.clock.today + timedelta(days=1),
+        lock_version=item.lock_version,
+        by=world.as_deputy(about),
+    )
+
+
+def _is_about_reception(item: Item) -> bool:
     """Tell it by the voter's words: a demonstration that was stopped and goes on has forgotten its voters."""
     return item.opinion is not None and FIVE.get(item.opinion.own_words) == MENDED
 
@@ -189,7 +203,7 @@ def _is_about_the_lamps(item: Item) -> bool:
 def _mend(world: World, item: Item) -> None:
     """Carry the item to its end. Its opinion gets the look-up code that the demonstration's first page offers."""
     about = item.assessment
-    hand_in_item(item=item, text="广场的六盏灯已全部更换，夜间正常亮灯。", by=world.as_deputy(about))
+    hand_in_item(item=item, text="已按时值班，接待群众九人，值班表已贴在村口。", by=world.as_deputy(about))
     sign_off_item(item=item, remarks="已到现场查看，属实。", by=world.as_reviewer(about))
     opinions().filter(pk=item.opinion_id or 0).update(code_digest=private_code_digest(LOOK_UP_CODE))
     confirm_resolved(code=LOOK_UP_CODE, resolved=True, by=system_membership(world.congress))

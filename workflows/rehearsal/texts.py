@@ -20,6 +20,16 @@ THEMES = (
     ("廉洁", "遵纪守法，廉洁自律", "严格遵守法律和纪律，自觉接受群众监督。"),
     ("培训", "参加培训，提高履职能力", "参加代表培训{m}次，围绕选区情况开展调查研究。"),
 )
+# heading → what a town's deputy tells after the figures; one is drawn
+IN_A_TOWN = {
+    "遵守公德，勤勉尽责": ("两家为宅基地争了三年，我上门五趟，总算握手言和。", "村里办红白喜事，我带头不摆排场。"),
+    "出席会议，认真审议": ("审议预算时，我问了村道养护的钱花在哪里。", "讨论时我提出，先修学校门口那一段路。"),
+    "进站接待，反映社情民意": (
+        "大家说得最多的是吃水和路灯，我都记在本子上报给了镇里。",
+        "有几位老人来问养老认证，我上门帮他们办了。",
+    ),
+    "提出议案、建议": ("河口村的水渠清了淤，两百亩田赶上了插秧。", "柳湾村的危桥已经加固，班车又开进了村。"),
+}
 SHORTCOMINGS = (
     "联系群众还不够经常",
     "建议的质量有待提高",
@@ -29,22 +39,25 @@ SHORTCOMINGS = (
 )
 NUMERALS = "一二三四五六七八九十"
 
-# opinion, tag, whether it names a problem
+# opinion, tag, whether it names a problem of the deputy's own
 OPINIONS = (
     ("希望代表多到村里走走，听听大家的想法。", "联系群众", True),
     ("在外打工的人也想提意见，能不能约个时间视频。", "联系群众", False),
     ("接待日时间可以安排在傍晚，方便上班的人。", "联系群众", False),
     ("路灯问题反映后解决得很快，感谢代表。", "基础设施", False),
-    ("村口的路一下雨就积水，请代表催一催。", "基础设施", True),
+    ("村口的路一下雨就积水，请代表催一催。", "基础设施", False),
     ("代表建议办理的结果应当告诉提意见的人。", "建议办理", False),
     ("去年提的校车问题还没有答复。", "建议办理", True),
     ("河道清理希望继续督促。", "环境卫生", False),
     ("垃圾清运比以前及时多了。", "环境卫生", False),
+    ("天一旱就停水，老人要到邻村去挑。", "基础设施", False),
+    ("赶集日学校门口堵得走不动，孩子过马路不安全。", "基础设施", False),
+    ("选他当了代表，还没见过他的面。", "联系群众", True),
 )
 PROBLEMS = ("接待日安排与群众作息不合", "建议办理结果反馈不及时", "河道清理后续督促不够", "参加代表培训偏少")
 AS_A_PROBLEM = {  # the office's wording
     "希望代表多到村里走走，听听大家的想法。": "到村走访偏少",
-    "村口的路一下雨就积水，请代表催一催。": "村口道路积水问题督促不够",
+    "选他当了代表，还没见过他的面。": "与选民见面偏少",
     "去年提的校车问题还没有答复。": "校车问题未及时答复",
 }
 OBJECTION = "请说明弃权票是否计入基数。"
@@ -78,13 +91,14 @@ def is_prose(paragraph: str) -> bool:
     return paragraph.endswith("。") and "，" in paragraph and not paragraph.startswith(("姓名更正", "特此", "以上"))
 
 
-def report(chance: Random, items: list[str]) -> str:
+def report(chance: Random, items: list[str], *, in_town: bool = False) -> str:
     """A duty report that speaks about every content item, and of shortcomings at its end."""
     lines = [f"{chance.choice(OPENINGS)}认真履行代表职责。现将有关情况报告如下。"]
     asked = [item for item in items if "不足" not in item]
     for number, item in zip(NUMERALS, asked, strict=False):
         heading, deed = next(((title, deed) for word, title, deed in THEMES if word in item), (item, "已按要求完成。"))
-        lines += [f"{number}、{heading}", deed.format(n=chance.randint(12, 40), m=chance.randint(2, 9))]
+        told = chance.choice(IN_A_TOWN[heading]) if in_town and heading in IN_A_TOWN else ""
+        lines += [f"{number}、{heading}", deed.format(n=chance.randint(12, 40), m=chance.randint(2, 9)) + told]
     lines.append(f"{NUMERALS[len(asked)]}、存在的不足和改进措施")
     lines.append(f"一是{'；二是'.join(chance.sample(SHORTCOMINGS, 2))}。今后将逐项改进，努力做到让群众满意。")
     return "\n".join(lines)
@@ -92,7 +106,7 @@ def report(chance: Random, items: list[str]) -> str:
 
 # step of the run sheet → who speaks, and the main points
 SPEECHES = {
-    "investigation": ("调查组组长祝溪", "调查组听取了情况介绍，查阅了有关资料，走访了部分群众。"),
+    "investigation": ("调查组组长祝样泉", "调查组听取了情况介绍，查阅了有关资料，走访了部分群众。"),
     "pledge": ("", "诚恳接受评议意见，逐项制定措施，按期报告整改情况。"),
-    "leadership": ("祝溪", "要把会上提出的意见一条一条落实好，办理结果及时向群众反馈。"),
+    "leadership": ("祝样泉", "要把会上提出的意见一条一条落实好，办理结果及时向群众反馈。"),
 }

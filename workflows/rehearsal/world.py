@@ -50,6 +50,7 @@ class Office:
 
     `rules`: parameters of the plan that differ from the scheme's. `days`: stages whose days differ.
     `parent`: the code of the congress above it. `guests`: the name and post of those invited to its meetings.
+    `on_paper`: it holds its meetings without the product, and records their tallies.
     """
 
     scheme: str
@@ -61,6 +62,7 @@ class Office:
     days: Mapping[str, tuple[date, date]] = field(default_factory=dict)
     parent: str = ""
     guests: Sequence[tuple[str, str]] = ()
+    on_paper: bool = False
 
 
 OFFICES = {
@@ -131,9 +133,9 @@ def create_world(office: Office, clock: Clock, chance: Random, out: Path, passwo
         term=15,
         since=date(clock.today.year - 2, 1, 15),
         username=f"{office.code}-organiser",
-        user_name="何清",
+        user_name="何经办",
         password=password,
-        contact="何清",
+        contact="何经办",
         phone="0000-5550118",
     )
     organiser = memberships_of(user).get(role=Role.ORGANISER, congress__code=office.code)

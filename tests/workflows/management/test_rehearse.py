@@ -53,10 +53,10 @@ def shows_all_that_it_promises():
     account = account_of(county, county.returns_due.get().year)
     assert ([office.name for office in account.missing][-1], account.days_late) == ("松溪镇人大", 1)
     assert [stored.way for stored in county.returns_received.all()] == ["released", "typed", "typed"]
-    stages = Item.objects.filter(assessment__plan__congress__code="baishi").values_list("state", flat=True)
+    stages = Item.objects.filter(assessment__plan__congress__code="qinghe").values_list("state", flat=True)
     assert set(stages) == {"open", "under_way", "handed_in", "returned", "closed"}
     followed = Client().post(reverse("look_up"), {"code": LOOK_UP_CODE}).text
-    told = ("小广场的灯坏了两个月", "文化广场照明损坏", "更换灯具", "已全部更换", "已到现场查看")
+    told = ("接待日去了两回", "接待日无人值守", "请人代班", "值班表已贴在村口", "已到现场查看")
     assert [words for words in told if words not in followed] == []
     rated = Plan.objects.filter(assessments__result__isnull=False).values_list("subjects", flat=True)
     assert set(rated) == {"deputy", "department", "matter"}
@@ -66,7 +66,16 @@ def shows_all_that_it_promises():
         organiser.congress.code: HomePage(organiser, [], timezone.localdate()).next.url.split("/")[1]
         for organiser in Membership.objects.filter(role="organiser")
     }
-    assert first_todos == {"yunlan": "meetings", "qinghe": "plans", "baishi": "rectification"}
+    assert first_todos == {"yunlan": "meetings", "qinghe": "rectification", "baishi": "plans"}
+
+
+def first_town_has_something_to_say():
+    clerk, plan = Client(), Plan.objects.get(congress__code="qinghe", process="cycle")
+    clerk.post(reverse("sign_in"), {"username": "qinghe-organiser", "password": PASSWORD})
+    home, year = clerk.get("/").text, clerk.get(reverse("year_of", args=[plan.code])).text
+    assert [words for words in ("逾期", "在选区张榜公布评议结果") if words not in home] == []
+    assert [words for words in ("称职", "生活用水问题") if words not in year] == []
+    assert (plan.matters.count(), plan.assessments.filter(result=None).count()) == (2, 0)
 
 
 def shows_the_countys_finished_year():
@@ -80,8 +89,8 @@ def shows_the_countys_finished_year():
     said = (
         "现有市九届人大代表30名",
         "本届以来累计已有22名代表述职，占73.3%",
-        "市人大常委会副主任陆观澜、县委副书记夏至诚应邀到会",
-        "县人大常委会副主任祝溪作了点评",
+        "市人大常委会副主任陆样澜、县委副书记夏样诚应邀到会",
+        "县人大常委会副主任祝样泉作了点评",
         f"{year}年12月10日，云岚县人大常委会主任会议研究确定",
         f"为{year}年度优秀市人大代表",
     )
@@ -112,6 +121,7 @@ def test_the_demonstration_is_made_once_though_it_is_stopped(capsys, monkeypatch
     monkeypatch.setenv("LC_ALL", "en_GB.UTF-8")
     call_command("demo", only="first")
     assert {account.congress.code for account in demo_accounts()} == {"qinghe"}
+    first_town_has_something_to_say()
     with monkeypatch.context() as stopped:
         stopped.setattr(demo, "shorten_log", lambda: signal.raise_signal(signal.SIGTERM))  # after the next to-do
         with pytest.raises(SystemExit):

@@ -13,15 +13,17 @@ PASSWORD = "Qingfeng-2026-yu"  # noqa: S105 - of made-up people, printed for eve
 LOOK_UP_CODE = "BAISHI2345LAMP67"  # of the made-up opinion that is followed from the poster to its end
 # in the order of the page; the first takes the tour
 SEES = {
-    ("qinghe", Role.ORGANISER): _("A town's clerk, with reports to review and a finished vote on projects."),
+    ("qinghe", Role.ORGANISER): _(
+        "A town's clerk after the meeting, with results, voters' topics, public matters and a late measure."
+    ),
     ("yunlan", Role.ORGANISER): _(
         "A county's clerk, with a meeting to hold, a review of departments and its towns' sum."
         " Here the tour also shows last year's appraisal, outstanding deputies and documents."
     ),
-    ("baishi", Role.ORGANISER): _("A town's clerk after the meeting, with results and every stage of rectification."),
-    ("qinghe", Role.DEPUTY): _("A group leader, with their own duty report and those of the group."),
+    ("baishi", Role.ORGANISER): _("A town's clerk before the meeting, with reports to review."),
+    ("qinghe", Role.DEPUTY): _("A deputy after the meeting, with a result and problems to rectify."),
     ("yunlan", Role.DEPUTY): _("A deputy before the meeting, with an accepted report and a year's duty records."),
-    ("baishi", Role.DEPUTY): _("A deputy after the meeting, with a result and problems to rectify."),
+    ("baishi", Role.DEPUTY): _("A group leader, with their own duty report and those of the group."),
 }
 
 
@@ -34,7 +36,7 @@ class DemoAccount:
     @property
     def look_up_code(self) -> str:
         """Return the code of the opinion to follow, beside the account of the clerk who dealt with it."""
-        return LOOK_UP_CODE if self.sees is SEES["baishi", Role.ORGANISER] else ""
+        return LOOK_UP_CODE if self.sees is SEES["qinghe", Role.ORGANISER] else ""
 
 
 def office_entry(congress: Congress) -> tuple[str, ...]:

@@ -8,10 +8,10 @@ PATTERNS = ("*/migrations", "evaluation/*/migrations", "evaluation/*/*/migration
 WING = re.compile(r"\bevaluation\.(?:base|work|cycle|outcomes|administration)\.")
 # For each migration that names a module which has moved: today's text, and the released one.
 MOVED = {
-    "public.0003_keep_public_suggestions": {"core.free_text.personal_details": "public.privacy"},
+    "public.0003_keep_public_suggestions": {"station.migrations._released_patterns": "public.privacy"},
     "rectification.0007_earlier_wordings": {"station.migrations._released_patterns": "core.personal_details"},
-    "result.0006_remark_wording": {"core.free_text.": "core."},
-    "station.0005_titles_without_numbers": {"station.concerns.titles": "station.titles"},
+    "result.0006_remark_wording": {"station.migrations._released_patterns": "core.personal_details"},
+    "station.0005_titles_without_numbers": {"station.migrations._released_patterns": "station.titles"},
     "station.0006_voters_words_stay_in_concerns": {
         "from evaluation.station.migrations import _released_patterns as details\n": "",
         "core.free_text.search": "core import personal_details as details\nfrom evaluation.core.search",

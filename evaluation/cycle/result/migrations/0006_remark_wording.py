@@ -4,7 +4,7 @@ from typing import Any
 
 from django.db import migrations, models
 
-from evaluation.base.core.free_text.personal_details import without_numbers
+from evaluation.work.station.migrations._released_patterns import without_numbers
 
 
 def mask_numbers(apps: Any, _editor: Any) -> None:

@@ -5,7 +5,7 @@ from typing import Any
 from django.db import migrations
 from django.db.models import Max, Q
 
-from evaluation.base.core.free_text.personal_details import masked
+from evaluation.work.station.migrations._released_patterns import masked
 
 
 def keep_public(apps: Any, schema_editor: Any) -> None:

@@ -4,7 +4,7 @@ from typing import Any
 
 from django.db import migrations
 
-from evaluation.work.station.concerns.titles import title_of
+from evaluation.work.station.migrations._released_patterns import title_of
 
 
 def mask_titles(apps: Any, editor: Any) -> None:

@@ -1,7 +1,4 @@
-"""The patterns for names and addresses with which two released migrations read stored texts. Never change them.
-
-They serve `0006_voters_words_stay_in_concerns` here, and `0007_earlier_wordings` of rectification.
-"""
+"""The patterns for numbers, names and addresses with which released migrations read stored texts. Never change them."""
 
 import re
 from collections.abc import Collection, Iterable, Iterator
@@ -9,6 +6,7 @@ from itertools import groupby
 from typing import Literal, NamedTuple
 
 MASK = "×××"
+TITLE = 40  # characters
 Span = tuple[int, int]
 
 _NARROW = str.maketrans("０１２３４５６７８９（）－—–＋＠Ｘ", "0123456789()---+@X")
@@ -194,6 +192,13 @@ def masked(text: str, passages: Iterable[str] = ()) -> str:
 def without_numbers(text: str) -> str:
     """Replace each telephone number, identity card number, email address and messenger account with ×××."""
     return masked(text)
+
+
+def title_of(text: str) -> str:
+    """Return the first sentence, without people's numbers."""
+    text = without_numbers(text)
+    first = re.split(r"[。！？!?\n]", text, maxsplit=1)[0].strip() or text
+    return first if len(first) <= TITLE else f"{first[: TITLE - 1]}…"
 
 
 class Mark(NamedTuple):

@@ -75,7 +75,7 @@ class AcceptForm(NumberForm):
         names = rules_of(self.suggestion).fields
         self.fields["field"].choices = [("", "—"), *((name, name) for name in names)]  # type: ignore[attr-defined]
         self.details = details_in(self.suggestion)
-        self.fields["is_confidential"].initial = bool(self.details) and self.suggestion.from_voters
+        self.fields["is_confidential"].initial = bool(self.details)
 
 
 class RegisterForm(NumberForm):

@@ -22,6 +22,7 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.work.suggestion.actions import departments, office, raisers
 from evaluation.work.suggestion.forms.bulk import AcceptRowForm, RatingRowForm, RowForm, SharedForm
 from evaluation.work.suggestion.models import Rating, Signer, Suggestion
+from evaluation.work.suggestion.privacy import details_in
 from evaluation.work.suggestion.queries import listed
 from evaluation.work.suggestion.series import KnownSeries
 from evaluation.work.suggestion.states import Satisfaction
@@ -115,6 +116,8 @@ def accept_several(request: MemberRequest) -> HttpResponse:
     def accept(*, series: str, own_series: str, **arguments: Any) -> Suggestion:
         if not (series or own_series):
             raise Refusal(now=_("Enter the session."))
+        if details_in(arguments["suggestion"]):
+            raise Refusal(now=_("It may identify a person. Accept it on its own page."))
         return office.accept(series=series or own_series, **arguments)
 
     shared = SharedForm(request, day=_("Accepted on"), series="")

@@ -136,6 +136,18 @@ def test_the_office_is_warned_of_a_voters_details_on_accepting(people, signed_in
     assert page.context["form"]["is_confidential"].value() is warned
 
 
+def test_a_deputys_own_suggestion_that_names_somebody_is_not_opened_to_all_unasked(people, signed_in) -> None:
+    suggestion, clerk = (
+        raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy),
+        signed_in(people.insider),
+    )
+    Suggestion.objects.update(situation="住3栋502室，电话138 0000 0002。")
+    page = clerk.get(reverse("move_suggestion", args=[suggestion.code, "accept"]))
+    assert page.context["form"]["is_confidential"].value() is True
+    page = clerk.post(reverse("accept_several"), {"series": "闭会期间", f"{suggestion.pk}-chosen": "on"})
+    assert ("请逐件受理" in page.text, Suggestion.objects.get().state) == (True, "submitted")
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("days", "serves"), [(1, True), (0, False), (-1, False)])
 def test_a_former_deputy_keeps_only_their_own_suggestions(people, signed_in, days, serves) -> None:

@@ -51,6 +51,7 @@ DAYS = {
 _WITH_POSTER = {"channels": ["visit", "forum", "web"]}  # so that one opinion can be followed by its look-up code
 _AS_THE_SCHEME = {"demanded": [], "objections": False}  # the county's year ends with its choice
 REVIEW_AGO, PROJECTS_AGO = 100, 12  # days since they were begun
+REPORTING_FIRST = 6  # deputies of the first town; the first start waits for their year
 TIME_TO_POST = timedelta(days=10)
 EVENING = time(20)  # every activity of the day has begun
 
@@ -136,7 +137,7 @@ def _year(world: World, on_progress: OnProgress, *, year: int, until: str, most:
     else:
         if not world.congress.deputies.exists():
             bring_in(world, None, None)
-        draw_up(world, year)
+        draw_up(world, year, most=REPORTING_FIRST if world.office.code == FIRST_TOWN else None)
     play(world, on_progress, until=until, most=most)
     if until == CARRY_OUT:
         play(world, on_progress, beside=CARRY_OUT)

@@ -39,10 +39,10 @@ def test_the_clerk_is_led_from_the_to_do_to_a_decision(settings, tmp_path, peopl
     clerk.writes("理由", "已电话说明").presses("维持原件").sees("撤销此决定")
     clerk.presses("发更正件").sees("撤回")
 
-    hidden = "<w:p><w:r><w:rPr><w:vanish/></w:rPr><w:t>内部掌握</w:t></w:r></w:p>"
-    files = [("定稿.docx", edited(sheet, ("<w:body>", f"<w:body>{hidden}")))]
+    added = "<w:p><w:r><w:t>已经主席团审定</w:t></w:r></w:p>"
+    files = [("定稿.docx", edited(sheet, ("<w:body>", f"<w:body>{added}")))]
     upload_final(congress=people.town, plan=Plan.objects.get(), key=key, files=files, by=people.insider)
-    clerk.opens(reverse("final_version", args=[code, key])).sees("【隐藏文字】内部掌握").sees("未比对：图片")
+    clerk.opens(reverse("final_version", args=[code, key])).sees("已经主席团审定").sees("未比对：图片")
 
 
 @pytest.mark.parametrize("size", ["desk", "phone"])

@@ -117,6 +117,14 @@ class NoFinalVersion(Refusal):
     now = _("Open it from this year's documents.")
 
 
+class NotClean(Refusal):
+    status = 422
+    code = "archive.not_clean"
+    what = _("The file was not taken as the final version.")
+    why = _("Its readers would find tracked changes, comments, or hidden or struck-out text. %(found)s")
+    now = _("In Word or WPS, accept all changes under Review, delete the comments and such text, and upload again.")
+
+
 class FinalIssued(Refusal):
     code = "archive.final_issued"
     what = _("Nothing was withdrawn.")

@@ -14,7 +14,7 @@ from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.archive.bundles.index import title_about
 from evaluation.cycle.archive.comparing.editions import edition
 from evaluation.cycle.archive.comparing.uploads import compare
-from evaluation.cycle.archive.errors import FinalIssued, NoFinalVersion, NoSuchPaper, Sealed
+from evaluation.cycle.archive.errors import FinalIssued, NoFinalVersion, NoSuchPaper, NotClean, Sealed
 from evaluation.cycle.archive.filing.finals import current_final, lines_of_facts, sealed_plan_of, stem_of, versions_of
 from evaluation.cycle.archive.filing.register import lock_plan
 from evaluation.cycle.archive.letters.issuing import draft_of, letter_of
@@ -29,6 +29,8 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry
 from evaluation.cycle.plan.states import PlanState
 
+SHOWN_LEFTOVERS = 3
+
 
 def upload_final(
     *, congress: Congress, key: str, files: Sequence[tuple[str, bytes]], by: Membership, plan: Plan | None = None
@@ -36,12 +38,15 @@ def upload_final(
     """Make these files, each with its name, the record of a paper. No result changes; earlier versions stay.
 
     Reading and comparing take seconds, so they come before the transaction.
-    Raises NoSuchPaper, NotUnderWay, OwnCase and what `read_upload` does.
+    Raises NoSuchPaper, NotClean, NotUnderWay, OwnCase and what `read_upload` does.
     """
     UPLOAD_FINAL.check(by, congress)
     entry = _paper(congress, plan, key, by)
     upload = read_upload(files)
     comparison = compare(congress, plan, entry, upload)
+    leftovers = comparison["checks"]["leftovers"] if comparison else []
+    if leftovers or upload.has_tracked_changes:
+        raise NotClean(found=" ".join(leftovers[:SHOWN_LEFTOVERS]))
     return store_final(congress=congress, plan=plan, key=key, upload=upload, comparison=comparison, by=by)
 
 

@@ -66,6 +66,21 @@ def test_a_word_file_is_compared_issued_and_archived_in_place_of_the_draft(finis
     assert sorted(("青人发〔2026〕1号" in row, "已另有新稿" in row) for row in rows) == [(False, True), (True, False)]
 
 
+@pytest.mark.parametrize(
+    "unseen",
+    [
+        "<w:r><w:rPr><w:vanish/></w:rPr><w:t>内部掌握</w:t></w:r>",
+        '<w:del w:id="1" w:author="主席"><w:r><w:delText>内部掌握</w:delText></w:r></w:del>',
+    ],
+)
+def test_a_file_with_words_that_are_not_meant_for_its_readers_is_refused(finished, people, unseen):
+    plan, office = finished.plan, sign_in(people.insider)
+    word = edited(download(office, plan.code, "upward"), ("<w:body>", f"<w:body><w:p>{unseen}</w:p>"))
+    page = upload(office, plan.code, "upward", word)
+    assert (page.status_code, "接受所有修订" in page.text, FinalVersion.objects.count()) == (422, True, 0)
+    assert ("【隐藏文字】内部掌握" in page.text) == ("vanish" in unseen)
+
+
 def test_scans_stay_as_they_are_and_the_generated_result_sheet_stays_beside_them(finished, people):
     plan, office = finished.plan, sign_in(people.insider)
     meeting = Meeting.objects.create(plan=plan, title="述职大会", starts_at=timezone.now(), poll_code="S-1")

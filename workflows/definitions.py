@@ -17,7 +17,7 @@ from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.processes import DefinedStep, Definition
 from evaluation.cycle.plan.stages import DefinedStage
 from workflows.graph import nodes_before, nodes_in_order
-from workflows.nodes import Launch, Step
+from workflows.nodes import FlowStep, Launch
 from workflows.scope import Scope
 
 FLOWS: dict[str, Any] = {}  # by `Plan.process`
@@ -40,17 +40,17 @@ def flow_of(plan: Plan) -> Any:
 
 
 @cache
-def steps_in(definition: Any) -> tuple[Step, ...]:
-    return tuple(node for node in nodes_in_order(definition) if isinstance(node, Step))
+def steps_in(definition: Any) -> tuple[FlowStep, ...]:
+    return tuple(node for node in nodes_in_order(definition) if isinstance(node, FlowStep))
 
 
 @cache
-def outlasting_steps(definition: Any) -> tuple[Step, ...]:
+def outlasting_steps(definition: Any) -> tuple[FlowStep, ...]:
     """Return the flow's steps for which neither the process nor the sealing waits."""
     return tuple(step for step in steps_in(definition) if not step.defined_stage.holds_sealing)
 
 
-def unrecorded(plan: Plan) -> list[Step]:
+def unrecorded(plan: Plan) -> list[FlowStep]:
     """Return the steps that are done outside the product, and hold up the sealing until their day is recorded."""
     holding = (step for step in steps_in(flow_of(plan)) if step.is_recorded and step.defined_stage.holds_sealing)
     return [step for step in holding if step.stage not in plan.on_paper and step.is_in(Scope(plan))]
@@ -61,8 +61,8 @@ def _awaited_steps(plan: Plan) -> list[Awaited]:
     return [Awaited(str(step.task_title), step.page, {plan.title: plan.code}) for step in unrecorded(plan)]
 
 
-def _nodes_with_stage(definition: Any) -> list[Step | Launch]:
-    return [node for node in nodes_in_order(definition) if isinstance(node, Step | Launch)]
+def _nodes_with_stage(definition: Any) -> list[FlowStep | Launch]:
+    return [node for node in nodes_in_order(definition) if isinstance(node, FlowStep | Launch)]
 
 
 def _stages(definition: Any) -> dict[str, DefinedStage]:
@@ -81,8 +81,8 @@ def _defined_steps(definition: Any, rules: Rules) -> list[DefinedStep]:
     return [_defined(node, included[:place], rules) for place, node in enumerate(included)]
 
 
-def _defined(node: Step | Launch, earlier: list[Step | Launch], rules: Rules) -> DefinedStep:
-    step = node if isinstance(node, Step) else None
+def _defined(node: FlowStep | Launch, earlier: list[FlowStep | Launch], rules: Rules) -> DefinedStep:
+    step = node if isinstance(node, FlowStep) else None
     waits_for: dict[str, list[str]] = {}
     for other in earlier:
         if other.name in nodes_before(node) and not (step and other.name in step.beside):

@@ -22,7 +22,7 @@ from evaluation.cycle.result.own_steps.todos import bears_on_own_steps, refresh_
 from workflows.definitions import flow_of, outlasting_steps, steps_in
 from workflows.deployment import deploy_newcomers
 from workflows.graph import nodes_before, runs_in_rounds
-from workflows.nodes import Step
+from workflows.nodes import FlowStep
 from workflows.processes import cycle_of, forget_cycles, running_cycle
 from workflows.scope import Scope, round_of, rounds
 
@@ -107,7 +107,7 @@ def start_anew(plan: Plan) -> None:
     todos.refresh(Plan, [plan.pk])
 
 
-def _rounds_of(step: Step, plan: Plan) -> list[int]:
+def _rounds_of(step: FlowStep, plan: Plan) -> list[int]:
     return rounds(plan) if runs_in_rounds(step) else [EVERYBODY]
 
 
@@ -122,7 +122,7 @@ class _Position:
     def __init__(self, process: Process, touched: set[int] | None = None) -> None:
         self.process, self.plan, self.touched = process, process.seed, touched
         tasks = list(Task.objects.filter(process=process, status__in=WAITING).order_by("pk"))
-        self.tasks = [task for task in tasks if isinstance(task.flow_task, Step)]
+        self.tasks = [task for task in tasks if isinstance(task.flow_task, FlowStep)]
         # An automatic step, such as opening reports, runs actions that call `follow` again. This flag detects that.
         self.is_in_automatic_step = any(isinstance(task.flow_task, flow.Function) for task in tasks)
         self._unfinished = {task.flow_task.name for task in tasks}
@@ -134,10 +134,10 @@ class _Position:
     def _scope(self, number: int) -> Scope:
         return self._scopes.setdefault(number, Scope(self.plan, number or None))
 
-    def _is_open(self, step: Step, number: int) -> bool:
+    def _is_open(self, step: FlowStep, number: int) -> bool:
         return step.is_in(self._scope(number)) and not step.is_over(self._scope(number))
 
-    def _has_passed(self, step: Step, number: int) -> bool:
+    def _has_passed(self, step: FlowStep, number: int) -> bool:
         """Return whether this round has no waiting task at the step or before it."""
         return not any(
             task.flow_task.name in {step.name, *nodes_before(step)}
@@ -187,7 +187,7 @@ class _Position:
 
     def write_todos(self) -> None:
         stored = Todo.objects.filter(subject_type="plan.plan", subject_id=self.plan.pk).order_by()
-        todos.store(self.todos(), (todo for todo in stored if self._is_touched(Step.round_asked(todo))))
+        todos.store(self.todos(), (todo for todo in stored if self._is_touched(FlowStep.round_asked(todo))))
 
 
 def _of_plans(plans: Iterable[Plan]) -> Iterator[Todo]:

@@ -113,7 +113,7 @@ from documents.placeholder import P
 
 
 @dataclass(frozen=True, slots=True)
-class Kind:
+class PaperKind:
     """A kind of paper: its Chinese name, the class of its facts, its folder in a bundle and its retention class."""
 
     name: str
@@ -126,86 +126,90 @@ class Kind:
 
 
 # The kinds are listed in the order of the year. The wording of each is in documents/wording/KEY.txt.
-KINDS: dict[str, Kind] = {
-    "implementation_plan": Kind("实施方案", ImplementationPlan, Folder.PLAN, "plan"),
-    "issuing_notice": Kind("印发通知", IssuingNotice, Folder.PLAN, "plan", letter=True),
-    "mobilisation_notice": Kind("动员部署通知", MobilisationNotice, Folder.PLAN, "notice", letter=True),
-    "meeting_notice": Kind("会议通知", MeetingNotice, Folder.PLAN, "notice", letter=True),
-    "dispatch_sheet": Kind("发文稿纸", DispatchSheet, Folder.PLAN, "notice"),
-    "deferral": Kind("延期（缓述）审批表", Deferral, Folder.PLAN, "notice"),
-    "invitation": Kind("邀请函", Invitation, Folder.PLAN, "notice"),
-    "reply_slip": Kind("参会回执", ReplySlip, Folder.PLAN, "notice", filed=False),
-    "leave_request": Kind("请假条", LeaveRequest, Folder.PLAN, "notice", filed=False),
-    "duty_report": Kind("述职报告", DutyReport, Folder.REPORT, "report"),
-    "report_collection": Kind("述职报告汇编", ReportCollection, Folder.REPORT, "report"),
-    "opinion_form": Kind("征求意见表", OpinionForm, Folder.OPINION, "opinion", filed=False),
-    "opinion_summary": Kind("征求意见汇总表", OpinionSummary, Folder.OPINION, "opinion"),
-    "visit_record": Kind("走访记录", VisitRecord, Folder.OPINION, "opinion"),
-    "forum_record": Kind("座谈会记录", ForumRecord, Folder.OPINION, "opinion"),
-    "agenda": Kind("会议议程", Agenda, Folder.MEETING, "notice"),
-    "host_script": Kind("主持词", HostScript, Folder.MEETING, "notice"),
-    "comment_outline": Kind("点评提纲", CommentOutline, Folder.MEETING, "result", filed=False),
-    "decision_rules": Kind("票决办法", DecisionRules, Folder.MEETING, "notice"),
-    "sign_in_sheet": Kind("签到册", SignInSheet, Folder.MEETING, "notice"),
-    "name_cards": Kind("座签", NameCards, Folder.MEETING, "notice", filed=False),
-    "name_plates": Kind("座签（200×100毫米）", NamePlates, Folder.MEETING, "notice", filed=False),
-    "meeting_record": Kind("会议记录", MeetingRecord, Folder.MEETING, "result"),
-    "meeting_summary": Kind("会议纪要", MeetingSummary, Folder.MEETING, "result", letter=True, form=Form.MINUTES),
-    "news_brief": Kind("会议信息", NewsBrief, Folder.MEETING, "notice", letter=True, form=Form.BRIEFING),
-    "comment_summary": Kind("评议意见汇总", CommentSummary, Folder.MEETING, "result"),
-    "ballot": Kind("民主测评票", Ballot, Folder.VOTE, "result"),
-    "half_ballot": Kind("民主测评票（A5）", HalfBallot, Folder.VOTE, "result", filed=False),
-    "run_off_ballot": Kind("再次投票表决票（空白）", RunOffBallot, Folder.VOTE, "result", filed=False),
-    "zero_report": Kind("零票证明", ZeroReport, Folder.VOTE, "result"),
-    "tally_sheet": Kind("计票统计表", TallySheet, Folder.VOTE, "result"),
-    "blank_result_sheet": Kind("测评结果报告单（空表）", BlankResultSheet, Folder.VOTE, "result", filed=False),
-    "result_sheet": Kind("测评结果报告单", ResultSheet, Folder.VOTE, "result"),
-    "result_bulletin": Kind("测评结果通报", ResultBulletin, Folder.VOTE, "result", letter=True),
-    "decision_notice": Kind("票决结果公告", DecisionNotice, Folder.VOTE, "result", letter=True, form=Form.ANNOUNCEMENT),
-    "cover_letter": Kind("评议意见交办函", CoverLetter, Folder.FEEDBACK, "feedback", letter=True, form=Form.LETTER),
-    "feedback_letter": Kind("反馈意见书", FeedbackLetter, Folder.FEEDBACK, "feedback", letter=True),
-    "objection_answer": Kind("异议核查答复书", ObjectionAnswer, Folder.FEEDBACK, "feedback", letter=True),
-    "rectify_notice": Kind("整改通知", RectifyNotice, Folder.RECTIFICATION, "rectification", letter=True),
-    "rectify_plan": Kind("整改方案", RectifyPlan, Folder.RECTIFICATION, "rectification"),
-    "rectify_report": Kind("整改情况报告", RectifyReport, Folder.RECTIFICATION, "rectification"),
-    "rectify_ledger": Kind("整改台账", RectifyLedger, Folder.RECTIFICATION, "rectification"),
-    "matters_letter": Kind(
+KINDS: dict[str, PaperKind] = {
+    "implementation_plan": PaperKind("实施方案", ImplementationPlan, Folder.PLAN, "plan"),
+    "issuing_notice": PaperKind("印发通知", IssuingNotice, Folder.PLAN, "plan", letter=True),
+    "mobilisation_notice": PaperKind("动员部署通知", MobilisationNotice, Folder.PLAN, "notice", letter=True),
+    "meeting_notice": PaperKind("会议通知", MeetingNotice, Folder.PLAN, "notice", letter=True),
+    "dispatch_sheet": PaperKind("发文稿纸", DispatchSheet, Folder.PLAN, "notice"),
+    "deferral": PaperKind("延期（缓述）审批表", Deferral, Folder.PLAN, "notice"),
+    "invitation": PaperKind("邀请函", Invitation, Folder.PLAN, "notice"),
+    "reply_slip": PaperKind("参会回执", ReplySlip, Folder.PLAN, "notice", filed=False),
+    "leave_request": PaperKind("请假条", LeaveRequest, Folder.PLAN, "notice", filed=False),
+    "duty_report": PaperKind("述职报告", DutyReport, Folder.REPORT, "report"),
+    "report_collection": PaperKind("述职报告汇编", ReportCollection, Folder.REPORT, "report"),
+    "opinion_form": PaperKind("征求意见表", OpinionForm, Folder.OPINION, "opinion", filed=False),
+    "opinion_summary": PaperKind("征求意见汇总表", OpinionSummary, Folder.OPINION, "opinion"),
+    "visit_record": PaperKind("走访记录", VisitRecord, Folder.OPINION, "opinion"),
+    "forum_record": PaperKind("座谈会记录", ForumRecord, Folder.OPINION, "opinion"),
+    "agenda": PaperKind("会议议程", Agenda, Folder.MEETING, "notice"),
+    "host_script": PaperKind("主持词", HostScript, Folder.MEETING, "notice"),
+    "comment_outline": PaperKind("点评提纲", CommentOutline, Folder.MEETING, "result", filed=False),
+    "decision_rules": PaperKind("票决办法", DecisionRules, Folder.MEETING, "notice"),
+    "sign_in_sheet": PaperKind("签到册", SignInSheet, Folder.MEETING, "notice"),
+    "name_cards": PaperKind("座签", NameCards, Folder.MEETING, "notice", filed=False),
+    "name_plates": PaperKind("座签（200×100毫米）", NamePlates, Folder.MEETING, "notice", filed=False),
+    "meeting_record": PaperKind("会议记录", MeetingRecord, Folder.MEETING, "result"),
+    "meeting_summary": PaperKind("会议纪要", MeetingSummary, Folder.MEETING, "result", letter=True, form=Form.MINUTES),
+    "news_brief": PaperKind("会议信息", NewsBrief, Folder.MEETING, "notice", letter=True, form=Form.BRIEFING),
+    "comment_summary": PaperKind("评议意见汇总", CommentSummary, Folder.MEETING, "result"),
+    "ballot": PaperKind("民主测评票", Ballot, Folder.VOTE, "result"),
+    "half_ballot": PaperKind("民主测评票（A5）", HalfBallot, Folder.VOTE, "result", filed=False),
+    "run_off_ballot": PaperKind("再次投票表决票（空白）", RunOffBallot, Folder.VOTE, "result", filed=False),
+    "zero_report": PaperKind("零票证明", ZeroReport, Folder.VOTE, "result"),
+    "tally_sheet": PaperKind("计票统计表", TallySheet, Folder.VOTE, "result"),
+    "blank_result_sheet": PaperKind("测评结果报告单（空表）", BlankResultSheet, Folder.VOTE, "result", filed=False),
+    "result_sheet": PaperKind("测评结果报告单", ResultSheet, Folder.VOTE, "result"),
+    "result_bulletin": PaperKind("测评结果通报", ResultBulletin, Folder.VOTE, "result", letter=True),
+    "decision_notice": PaperKind(
+        "票决结果公告", DecisionNotice, Folder.VOTE, "result", letter=True, form=Form.ANNOUNCEMENT
+    ),
+    "cover_letter": PaperKind(
+        "评议意见交办函", CoverLetter, Folder.FEEDBACK, "feedback", letter=True, form=Form.LETTER
+    ),
+    "feedback_letter": PaperKind("反馈意见书", FeedbackLetter, Folder.FEEDBACK, "feedback", letter=True),
+    "objection_answer": PaperKind("异议核查答复书", ObjectionAnswer, Folder.FEEDBACK, "feedback", letter=True),
+    "rectify_notice": PaperKind("整改通知", RectifyNotice, Folder.RECTIFICATION, "rectification", letter=True),
+    "rectify_plan": PaperKind("整改方案", RectifyPlan, Folder.RECTIFICATION, "rectification"),
+    "rectify_report": PaperKind("整改情况报告", RectifyReport, Folder.RECTIFICATION, "rectification"),
+    "rectify_ledger": PaperKind("整改台账", RectifyLedger, Folder.RECTIFICATION, "rectification"),
+    "matters_letter": PaperKind(
         "反映事项交办函", MattersLetter, Folder.MATTERS, "rectification", letter=True, form=Form.LETTER
     ),
-    "step_table": Kind("环节办理情况表", StepTable, Folder.VOTE, "result"),
-    "presidium_report": Kind("述职评议工作报告", PresidiumReport, Folder.UPWARD, "upward", letter=True),
-    "investigation_report": Kind("调查报告", InvestigationReport, Folder.OPINION, "report"),
-    "rating_rounds": Kind("历次测评结果对照表", RatingRounds, Folder.VOTE, "result"),
-    "work_plan": Kind("年度代表工作计划", WorkPlan, Folder.PLAN, "plan"),
-    "points_sheet": Kind("履职积分公布表", PointsSheet, Folder.PLAN, "notice"),
-    "term_sheet": Kind("届内履职一览表", TermSheet, Folder.REPORT, "report"),
-    "duty_file": Kind("履职档案", DutyFile, Folder.REPORT, "report"),
-    "appraisal_sheet": Kind("履职考核结果表", AppraisalSheet, Folder.VOTE, "result"),
-    "commendation": Kind("优秀代表通报表扬", CommendationNotice, Folder.VOTE, "result", letter=True),
-    "appraisal_bulletin": Kind("履职考核结果通报", AppraisalBulletin, Folder.VOTE, "result", letter=True),
-    "talk_minutes": Kind("约谈记录", TalkMinutes, Folder.FEEDBACK, "feedback"),
-    "resignation_advice": Kind("劝辞意见书", ResignationAdvice, Folder.FEEDBACK, "feedback"),
-    "resignation_letter": Kind("辞职书", ResignationLetter, Folder.FEEDBACK, "feedback", filed=False),
-    "acceptance_decision": Kind("接受辞职的决定", AcceptanceDecision, Folder.FEEDBACK, "feedback"),
-    "acceptance_notice": Kind(
+    "step_table": PaperKind("环节办理情况表", StepTable, Folder.VOTE, "result"),
+    "presidium_report": PaperKind("述职评议工作报告", PresidiumReport, Folder.UPWARD, "upward", letter=True),
+    "investigation_report": PaperKind("调查报告", InvestigationReport, Folder.OPINION, "report"),
+    "rating_rounds": PaperKind("历次测评结果对照表", RatingRounds, Folder.VOTE, "result"),
+    "work_plan": PaperKind("年度代表工作计划", WorkPlan, Folder.PLAN, "plan"),
+    "points_sheet": PaperKind("履职积分公布表", PointsSheet, Folder.PLAN, "notice"),
+    "term_sheet": PaperKind("届内履职一览表", TermSheet, Folder.REPORT, "report"),
+    "duty_file": PaperKind("履职档案", DutyFile, Folder.REPORT, "report"),
+    "appraisal_sheet": PaperKind("履职考核结果表", AppraisalSheet, Folder.VOTE, "result"),
+    "commendation": PaperKind("优秀代表通报表扬", CommendationNotice, Folder.VOTE, "result", letter=True),
+    "appraisal_bulletin": PaperKind("履职考核结果通报", AppraisalBulletin, Folder.VOTE, "result", letter=True),
+    "talk_minutes": PaperKind("约谈记录", TalkMinutes, Folder.FEEDBACK, "feedback"),
+    "resignation_advice": PaperKind("劝辞意见书", ResignationAdvice, Folder.FEEDBACK, "feedback"),
+    "resignation_letter": PaperKind("辞职书", ResignationLetter, Folder.FEEDBACK, "feedback", filed=False),
+    "acceptance_decision": PaperKind("接受辞职的决定", AcceptanceDecision, Folder.FEEDBACK, "feedback"),
+    "acceptance_notice": PaperKind(
         "接受辞职的公告", AcceptanceNotice, Folder.FEEDBACK, "feedback", letter=True, form=Form.ANNOUNCEMENT
     ),
-    "credentials_report": Kind("代表资格审查报告", CredentialsReport, Folder.FEEDBACK, "feedback"),
-    "termination_notice": Kind(
+    "credentials_report": PaperKind("代表资格审查报告", CredentialsReport, Folder.FEEDBACK, "feedback"),
+    "termination_notice": PaperKind(
         "代表资格公告", TerminationNotice, Folder.FEEDBACK, "feedback", letter=True, form=Form.ANNOUNCEMENT
     ),
-    "suggestion_sheet": Kind("代表建议表", SuggestionSheet, Folder.PLAN, "notice"),
-    "hand_over_list": Kind("代表建议交办清单", HandOverList, Folder.PLAN, "notice"),
-    "hand_over_notice": Kind("代表建议交办通知", HandOverNotice, Folder.PLAN, "notice", letter=True),
-    "suggestion_reply": Kind("代表建议答复", SuggestionReply, Folder.PLAN, "notice"),
-    "suggestion_feedback": Kind("代表建议办理情况反馈表", SuggestionFeedback, Folder.PLAN, "notice", filed=False),
-    "suggestion_reminder": Kind(
+    "suggestion_sheet": PaperKind("代表建议表", SuggestionSheet, Folder.PLAN, "notice"),
+    "hand_over_list": PaperKind("代表建议交办清单", HandOverList, Folder.PLAN, "notice"),
+    "hand_over_notice": PaperKind("代表建议交办通知", HandOverNotice, Folder.PLAN, "notice", letter=True),
+    "suggestion_reply": PaperKind("代表建议答复", SuggestionReply, Folder.PLAN, "notice"),
+    "suggestion_feedback": PaperKind("代表建议办理情况反馈表", SuggestionFeedback, Folder.PLAN, "notice", filed=False),
+    "suggestion_reminder": PaperKind(
         "代表建议催办函", SuggestionReminder, Folder.PLAN, "notice", letter=True, form=Form.LETTER
     ),
-    "handling_report": Kind("代表建议办理情况报告", HandlingReport, Folder.PLAN, "notice"),
-    "annual_figures": Kind("年度代表工作统计表", AnnualFigures, Folder.UPWARD, "upward"),
-    "county_report": Kind("述职评议汇总报告", CountyReport, Folder.UPWARD, "upward"),
-    "archive_index": Kind("归档文件目录", ArchiveIndex, Folder.INDEX, "index"),
+    "handling_report": PaperKind("代表建议办理情况报告", HandlingReport, Folder.PLAN, "notice"),
+    "annual_figures": PaperKind("年度代表工作统计表", AnnualFigures, Folder.UPWARD, "upward"),
+    "county_report": PaperKind("述职评议汇总报告", CountyReport, Folder.UPWARD, "upward"),
+    "archive_index": PaperKind("归档文件目录", ArchiveIndex, Folder.INDEX, "index"),
 }
 PAPERS: dict[str, type[Paper]] = {key: kind.facts for key, kind in KINDS.items()}
 

@@ -7,7 +7,7 @@ import pytest
 from django.utils.timezone import localdate
 
 from evaluation.work.duty.actions.records import add_record
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.models import Activity, Record
 from evaluation.work.duty.states import Answer, RecordState
 from tests.documents.test_photographs import photograph
@@ -74,7 +74,7 @@ def test_what_belongs_to_the_job_is_not_entered(people: People, phone: Opens) ->
 
 
 def test_a_month_is_checked_by_the_leader_and_then_by_the_office(people: People, desk: Opens, phone: Opens) -> None:
-    for kind, title in ((Kind.VISIT_VOTERS, "走访河湾村十二户"), (Kind.THEMED_ACTIVITY, "接待单位参观")):
+    for kind, title in ((DutyKind.VISIT_VOTERS, "走访河湾村十二户"), (DutyKind.THEMED_ACTIVITY, "接待单位参观")):
         add_record(mandate=people.deputy_mandate, by=people.deputy, kind=kind, title=title, day=localdate())
 
     # the leader passes one and says why the other does not count

@@ -38,7 +38,7 @@ from evaluation.cycle.result.importers import READ
 from evaluation.cycle.result.queries import results_of
 from evaluation.cycle.review.actions import record_steps, start_review
 from evaluation.cycle.review.ratings import ratings_of
-from evaluation.cycle.review.states import Step as ReviewStep
+from evaluation.cycle.review.states import ReviewStep
 from tests.evaluation.cycle.single.typed import answers, confirming, figures_read
 from tests.golden.reading_back import lines_of
 from tests.people import join, make_deputy, make_user, sign_in

@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core import todos
-from evaluation.base.core.todos import Kind, Who
+from evaluation.base.core.todos import TodoKind, Who
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Assessment
@@ -22,7 +22,7 @@ from tests.factories import make_assessment, make_plan, make_result, open_report
 from tests.people import People, join, sign_in
 from workflows.flows import CycleFlow
 from workflows.kinds import kinds
-from workflows.nodes import Step
+from workflows.nodes import FlowStep
 from workflows.overview.inbox import todos_of
 
 pytestmark = pytest.mark.sweep
@@ -88,7 +88,7 @@ def bring_to(about: Assessment, deed: Deed, by: Membership) -> Item | None:
 
 
 def test_every_to_do_about_a_deputy_is_tried() -> None:
-    asked = {kind.name for node in CycleFlow.instance.nodes() if isinstance(node, Step) for kind in node.asks}
+    asked = {kind.name for node in CycleFlow.instance.nodes() if isinstance(node, FlowStep) for kind in node.asks}
     # in test_outliving.py, test_remarks.py, test_letters.py, test_account.py and test_following.py
     of_account = {"rectification.decide_problems", "rectification.approve_items", "rectification.rule_on_disputes"}
     assert asked - of_account - {"rectification.word_items"} == DEEDS.keys() | {
@@ -124,7 +124,7 @@ def test_an_organiser_who_is_evaluated_is_not_asked_to_lead_the_vote_if_a_collea
     plan = make_plan(people.town, "county")
     make_assessment(plan, people.deputy_mandate)
     own = join(people.deputy.user, people.town, Role.ORGANISER)
-    asked = Kind("cycle.ready", "筹备会议", "meetings", ()).ask(
+    asked = TodoKind("cycle.ready", "筹备会议", "meetings", ()).ask(
         Who(Role.ORGANISER), plan, congress_id=plan.congress_id, period=period_of(plan)
     )
     asked.save()

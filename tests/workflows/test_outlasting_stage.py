@@ -31,7 +31,7 @@ from tests.evaluation.cycle.result.sheets import signed_sheet
 from workflows import conditions, flows
 from workflows.definitions import FLOWS
 from workflows.management.upgrading import refresh_todos
-from workflows.nodes import Step
+from workflows.nodes import FlowStep
 from workflows.overview.year import Year
 from workflows.position import follow
 
@@ -165,7 +165,7 @@ def test_a_year_that_was_sealed_before_the_flow_had_it_does_not_get_it(county_pl
 def test_only_a_stage_that_is_done_outside_the_product_can_outlast_the_sealing():
     stage = DefinedStage("late", "", MenuLine("", "plan"), holds_sealing=False)
     with pytest.raises(ImproperlyConfigured):
-        Step("", stage=stage, over=conditions.counted)
+        FlowStep("", stage=stage, over=conditions.counted)
 
 
 def test_a_deadline_counts_months_and_then_days():

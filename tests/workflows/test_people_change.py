@@ -18,7 +18,7 @@ from evaluation.cycle.plan.actions.assessments import hand_over, name_reviewer
 from evaluation.cycle.plan.errors import NothingToHandOver
 from evaluation.cycle.plan.models import Plan
 from evaluation.work.duty.actions.records import add_record
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from tests.people import People
 from tests.workflows.play import meeting_held, reports_done
 from workflows.jobs.sweeper import sweep
@@ -65,7 +65,7 @@ def test_the_work_of_a_former_leader_goes_to_the_office(town_plan: Plan, people:
     today = timezone.localdate()
     reports_done(town_plan)
     meeting_held(town_plan, people.first_group)
-    add_record(mandate=people.deputy_mandate, title="走访", kind=Kind.VISIT_VOTERS, day=today, by=people.deputy)
+    add_record(mandate=people.deputy_mandate, title="走访", kind=DutyKind.VISIT_VOTERS, day=today, by=people.deputy)
     of_leaders = Todo.objects.filter(role=Role.GROUP_LEADER)
     assert {todo.subject_type for todo in of_leaders.all()} == {"plan.assessment", "plan.plan", "duty.month"}
     asked = {todo.kind for todo in todos_of(people.colleague).exclude(subject_type="plan.plan")}

@@ -24,7 +24,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.outcome import outcomes_of
 from evaluation.cycle.meeting.queries import open_step
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.result.models import Result
 from tests.evaluation.cycle.archive.agreement import contradictions_in
 from tests.golden.reading_back import lines_of
@@ -98,7 +98,7 @@ def hall(monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
     seen: dict[str, str] = {}
     looked_at = {"certify": "run_sheet", "leadership": "wall"}
 
-    def open_step_seen(meeting: Meeting) -> Step | None:
+    def open_step_seen(meeting: Meeting) -> RunSheetStep | None:
         step = open_step(meeting)
         if step is not None and step.kind in looked_at:
             User.objects.update(must_change_password=False, password_changed_at=timezone.now())

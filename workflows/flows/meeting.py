@@ -17,7 +17,7 @@ from workflows.definitions import defines
 from workflows.flows import links, stages
 from workflows.flows.common import LOCK
 from workflows.flows.who import the_organiser, who_announces_late, who_holds
-from workflows.nodes import Meet, Step
+from workflows.nodes import FlowStep, Meet
 from workflows.scope import scope_of
 
 # The plan's address leads to its one meeting.
@@ -33,7 +33,7 @@ class SingleMeetingFlow(flow.Flow):
 
     start = flow.StartHandle().Annotation(title=_("Meeting set up")).Next(this.prepare)
 
-    prepare = Step(
+    prepare = FlowStep(
         _("Prepare for the meeting"),
         stage=MEETING,
         early=True,
@@ -43,7 +43,7 @@ class SingleMeetingFlow(flow.Flow):
     ).Next(this.count)
 
     # The vote may be by phone or on paper. A recorded tally completes the step just as a certified vote does.
-    count = Step(
+    count = FlowStep(
         _("Hold the meeting and count the votes"),
         stage=MEETING,
         who=who_holds,
@@ -63,7 +63,7 @@ class SingleMeetingFlow(flow.Flow):
     )
 
     # -- Giving the results. The office gets a to-do only if it added a later step that needs the deputies to know.
-    announce = Step(
+    announce = FlowStep(
         _("Record that the results were announced"),
         stage=MEETING,
         when=conditions.announces,
@@ -73,7 +73,7 @@ class SingleMeetingFlow(flow.Flow):
         over=conditions.notified_or_sealed,
     ).Next(this.all_done)
 
-    tell = Step(
+    tell = FlowStep(
         _("Give the results in private"),
         stage=MEETING,
         when=conditions.tells_in_private,
@@ -81,7 +81,7 @@ class SingleMeetingFlow(flow.Flow):
     ).Next(this.all_done)
 
     # -- Optional steps. The office adds each with a button.
-    feedback = Step(
+    feedback = FlowStep(
         _("Give results and handle objections"),
         stage=stages.FEEDBACK,
         offer=Offer(
@@ -93,7 +93,7 @@ class SingleMeetingFlow(flow.Flow):
         asks=[result.GIVE_RESULT, result.ANSWER, result.READ_REMARKS],
     ).Next(this.all_done)
 
-    rectification = Step(
+    rectification = FlowStep(
         _("Rectification: plan, carry out, sign off, close lists"),
         stage=stages.RECTIFICATION,
         offer=Offer(
@@ -106,7 +106,7 @@ class SingleMeetingFlow(flow.Flow):
         over=lambda scope: conditions.notified_or_sealed(scope) and not rectification.holds_up(scope.deputies()),
     ).Next(this.all_done)
 
-    archive = Step(
+    archive = FlowStep(
         _("Archive the meeting"),
         stage=stages.ARCHIVE,
         offer=Offer(_("Archive the meeting"), _("All documents in one sealed bundle with an index."), "archive"),
@@ -115,7 +115,7 @@ class SingleMeetingFlow(flow.Flow):
         over=conditions.sealed,
     ).Next(this.all_done)
 
-    report_upward = Step(
+    report_upward = FlowStep(
         _("Report to higher level"),
         stage=stages.REPORTING,
         offer=Offer(_("Report to higher level"), _("A report on the meeting, drafted for you."), "report_upward"),

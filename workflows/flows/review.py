@@ -25,14 +25,14 @@ from evaluation.cycle.review import todos as review
 from evaluation.cycle.review.models import RecordedStep
 from evaluation.cycle.review.ratings import ratings_of
 from evaluation.cycle.review.sealing import awaited_ratings
-from evaluation.cycle.review.states import Step as ReviewStep
+from evaluation.cycle.review.states import ReviewStep
 from workflows import conditions, deployment
 from workflows.definitions import defines
 from workflows.flows import stages
 from workflows.flows.common import LOCK
 from workflows.flows.days import PLAN, day_of_latest, latest_date
 from workflows.flows.who import the_organiser
-from workflows.nodes import Launch, Meet, Step
+from workflows.nodes import FlowStep, Launch, Meet
 from workflows.scope import Scope, scope_of
 
 waived_on_paper(Stage.INVESTIGATION, review.INVESTIGATE)
@@ -79,7 +79,7 @@ RATING_AGAIN = DefinedStage(
     done_on=_rated_again_on,
 )
 
-_early = partial(Step, early=True)
+_early = partial(FlowStep, early=True)
 _at_meeting = partial(_early, stage=stages.MEETING, who=the_organiser, page="meetings")
 
 
@@ -165,7 +165,7 @@ class ReviewFlow(flow.Flow):
     ).Next(this.archive)
 
     # -- Archiving does not wait for rectification, but it does wait for repeated ratings (`review/sealing.py`).
-    archive = Step(
+    archive = FlowStep(
         _("Archive the review"),
         stage=stages.ARCHIVE,
         beside=["rectification"],

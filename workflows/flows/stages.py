@@ -5,7 +5,7 @@ from django.db.models.expressions import BaseExpression
 from django.db.models.functions import Coalesce
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.base.cases.models import Step as CaseStep
+from evaluation.base.cases.models import Step
 from evaluation.cycle.archive.models import Bundle, UpwardReport
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import MeetingState
@@ -99,7 +99,7 @@ def _rectified_on() -> BaseExpression:
     work = sorted({rectification.PLAN.name, *rectification.SETTLING})
     return Coalesce(
         day_of_latest(ListClosing.objects.filter(assessment__plan=PLAN, reopened_at=None), "closed_at"),
-        day_of_latest(CaseStep.objects.filter(case__item__assessment__plan=PLAN, action__in=work), "at"),
+        day_of_latest(Step.objects.filter(case__item__assessment__plan=PLAN, action__in=work), "at"),
     )
 
 

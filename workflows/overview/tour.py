@@ -73,7 +73,7 @@ def open_meeting(*, by: Membership) -> tuple[Meeting, str]:
         start_with(meeting=meeting, present=list(meeting.attendees.all()), by=by)
         agreed = [AgreedOfficer(None, *post, no_relative=True, typed_name=name) for name, post in OFFICERS.items()]
         name_officers(meeting=meeting, people=agreed, by=by)
-        finish_reports(meeting=meeting, step=steps.Step(steps.REPORT, 1).key, by=by)
+        finish_reports(meeting=meeting, step=steps.RunSheetStep(steps.REPORT, 1).key, by=by)
         do_step(meeting=meeting, step=steps.QUESTIONS, by=by)
         hand_out_to(meeting=meeting, people=list(meeting.attendees.filter(votes=True)), by=by)
     first, second = _scrutineers(poll)

@@ -22,7 +22,7 @@ from evaluation.cycle.report.actions import save_draft, submit_report
 from evaluation.cycle.result.actions import write_letter
 from evaluation.cycle.result.grading.poor_results import with_poor_result
 from evaluation.cycle.review.actions import rate_again, record_step, start_review
-from evaluation.cycle.review.states import Step
+from evaluation.cycle.review.states import ReviewStep
 from workflows.rehearsal import meeting_day, paper_work
 from workflows.rehearsal.clock import SHANGHAI
 from workflows.rehearsal.open_todo import OpenTodo
@@ -75,7 +75,7 @@ def _unit(about: Assessment) -> Membership:
     return about.subject.accounts.get()
 
 
-def _record(world: World, todo: OpenTodo, step: Step, **words: str) -> None:
+def _record(world: World, todo: OpenTodo, step: ReviewStep, **words: str) -> None:
     record_step(assessment=todo.of_one, step=step, day=world.clock.today, by=world.organiser, **words)
 
 
@@ -87,7 +87,7 @@ def investigate(world: World, todo: OpenTodo) -> None:
         f"总体看，该局能够依法履行职责，年度重点工作有序推进。主要问题是{UNITS[todo.of_one.name][1]}。\n"
         "建议该局在工作报告中作出回应，并提出改进措施。"
     )
-    _record(world, todo, Step.INVESTIGATION, people="祝样泉、何经办", text=text)
+    _record(world, todo, ReviewStep.INVESTIGATION, people="祝样泉、何经办", text=text)
     _pass_on(world, todo)
 
 
@@ -98,7 +98,7 @@ def _pass_on(world: World, todo: OpenTodo) -> None:
             assessment=about, channel=channel, heard_on=today, text=text, is_problem=is_problem, by=world.organiser
         )
     release_opinions(assessment=about, opinions=list(about.opinions.all()), by=world.organiser)
-    _record(world, todo, Step.OPINIONS)
+    _record(world, todo, ReviewStep.OPINIONS)
 
 
 @plays("report.draft", scheme=SCHEME)
@@ -116,7 +116,7 @@ def write_report(_world: World, todo: OpenTodo) -> None:
 
 @plays("review.circulate")
 def circulate(world: World, todo: OpenTodo) -> None:
-    _record(world, todo, Step.CIRCULATION)
+    _record(world, todo, ReviewStep.CIRCULATION)
 
 
 plays("review.ready")(meeting_day.prepare)
@@ -142,7 +142,7 @@ def deliver(world: World, todo: OpenTodo) -> None:
         number=number,
         by=by,
     )
-    _record(world, todo, Step.LETTER)
+    _record(world, todo, ReviewStep.LETTER)
 
 
 @plays("rectification.list_problems", scheme=SCHEME)

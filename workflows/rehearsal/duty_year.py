@@ -14,7 +14,7 @@ from evaluation.work.duty.actions.activities import answer_invitation, plan_acti
 from evaluation.work.duty.actions.attendance import record_attendance
 from evaluation.work.duty.actions.records import add_record, check_record, refuse_record, verify_record
 from evaluation.work.duty.attendance.text import ABSENT, PARTLY, PRESENT, Mark
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.queries import invitations_of, people_of
 from evaluation.work.duty.states import Reason
 from workflows.rehearsal.clock import SHANGHAI
@@ -30,7 +30,7 @@ class Planned:
     """`after`: so many days after the first of January."""
 
     after: int
-    kind: Kind
+    kind: DutyKind
     title: str
     place: str
     hours: int = 3
@@ -39,43 +39,43 @@ class Planned:
 
 
 YEAR = (
-    Planned(36, Kind.TRAINING, "新春代表履职培训", "代表之家", 6),
-    Planned(64, Kind.VISIT_VOTERS, "春季集中走访选民", "各选区"),
-    Planned(85, Kind.SESSION, "本级人民代表大会会议", "会议中心", 8, days=3),
-    Planned(112, Kind.SUGGESTION_FOLLOW_UP, "代表建议交办督办", "机关会议室"),
-    Planned(137, Kind.RESEARCH, "乡村振兴专题调研", "石桥村、柳湾村", 7),
-    Planned(160, Kind.INSPECTION, "视察农村饮水安全工程", "河湾水厂", 3),
-    Planned(188, Kind.THEMED_ACTIVITY, "防范非法集资宣传", "中心广场", 2, time(15)),
-    Planned(212, Kind.LAW_CHECK, "安全生产法执法检查", "工业园区", 7),
-    Planned(240, Kind.FORUM, "秋季开学前家长座谈会", "中心小学", 2, time(19)),
-    Planned(262, Kind.VOLUNTEERING, "清洁家园志愿服务", "沿河步道", 2, time(8)),
-    Planned(285, Kind.STATION_DUTY, "代表接待群众日", "代表联络站"),
-    Planned(309, Kind.COMMITTEE_SESSION, "列席会议，听取民生实事报告", "机关会议室"),
-    Planned(330, Kind.TRAINING, "怎样提出高质量的代表建议", "代表之家"),
-    Planned(344, Kind.VISIT_NEEDY, "走访慰问困难群众", "各村居"),
-    Planned(353, Kind.STATION_DUTY, "年末代表接待群众日", "代表联络站"),
-    Planned(364, Kind.INSPECTION, "视察民生实事项目完成情况", "各项目现场", 6),
+    Planned(36, DutyKind.TRAINING, "新春代表履职培训", "代表之家", 6),
+    Planned(64, DutyKind.VISIT_VOTERS, "春季集中走访选民", "各选区"),
+    Planned(85, DutyKind.SESSION, "本级人民代表大会会议", "会议中心", 8, days=3),
+    Planned(112, DutyKind.SUGGESTION_FOLLOW_UP, "代表建议交办督办", "机关会议室"),
+    Planned(137, DutyKind.RESEARCH, "乡村振兴专题调研", "石桥村、柳湾村", 7),
+    Planned(160, DutyKind.INSPECTION, "视察农村饮水安全工程", "河湾水厂", 3),
+    Planned(188, DutyKind.THEMED_ACTIVITY, "防范非法集资宣传", "中心广场", 2, time(15)),
+    Planned(212, DutyKind.LAW_CHECK, "安全生产法执法检查", "工业园区", 7),
+    Planned(240, DutyKind.FORUM, "秋季开学前家长座谈会", "中心小学", 2, time(19)),
+    Planned(262, DutyKind.VOLUNTEERING, "清洁家园志愿服务", "沿河步道", 2, time(8)),
+    Planned(285, DutyKind.STATION_DUTY, "代表接待群众日", "代表联络站"),
+    Planned(309, DutyKind.COMMITTEE_SESSION, "列席会议，听取民生实事报告", "机关会议室"),
+    Planned(330, DutyKind.TRAINING, "怎样提出高质量的代表建议", "代表之家"),
+    Planned(344, DutyKind.VISIT_NEEDY, "走访慰问困难群众", "各村居"),
+    Planned(353, DutyKind.STATION_DUTY, "年末代表接待群众日", "代表联络站"),
+    Planned(364, DutyKind.INSPECTION, "视察民生实事项目完成情况", "各项目现场", 6),
 )
 COMES, LATE, EXCUSED = 0.965, 0.02, 0.8  # Shigu: more than 95 of 100 take part (参与率始终保持在95%以上)
 SPEAKS = 0.15
 # what deputies add themselves; the last one was the own job
 DEEDS = (
-    (Kind.VISIT_VOTERS, "走访河湾村十二户，了解饮水情况", 1),
-    (Kind.OPINION_COLLECTED, "收集村民对修路的意见", 4),
-    (Kind.VISIT_NEEDY, "看望独居老人", 1),
-    (Kind.HELP_SCHOOLING, "为中心小学捐赠图书", 1),
-    (Kind.VOLUNTEERING, "参加河道清理志愿服务", 1),
-    (Kind.REPORT_TO_VOTERS, "向选区选民报告一年履职情况", 1),
-    (Kind.THEMED_ACTIVITY, "接待单位安排的参观学习", 1),
+    (DutyKind.VISIT_VOTERS, "走访河湾村十二户，了解饮水情况", 1),
+    (DutyKind.OPINION_COLLECTED, "收集村民对修路的意见", 4),
+    (DutyKind.VISIT_NEEDY, "看望独居老人", 1),
+    (DutyKind.HELP_SCHOOLING, "为中心小学捐赠图书", 1),
+    (DutyKind.VOLUNTEERING, "参加河道清理志愿服务", 1),
+    (DutyKind.REPORT_TO_VOTERS, "向选区选民报告一年履职情况", 1),
+    (DutyKind.THEMED_ACTIVITY, "接待单位安排的参观学习", 1),
 )
 # what the groups noted on paper: the kind, how often the keenest deputy did it, and the ledger's words
 ON_PAPER = (
-    (Kind.GROUP_ACTIVITY, 4, "参加代表小组活动"),
-    (Kind.OPINION_COLLECTED, 6, "收集群众意见"),
-    (Kind.SPEECH, 2, "分组审议时发言"),
-    (Kind.STATION_DUTY, 1, "进站接待群众"),
-    (Kind.REPORT_TO_VOTERS, 1, "向选民报告履职情况"),
-    (Kind.TRAINING, 2, "参加线上履职培训"),
+    (DutyKind.GROUP_ACTIVITY, 4, "参加代表小组活动"),
+    (DutyKind.OPINION_COLLECTED, 6, "收集群众意见"),
+    (DutyKind.SPEECH, 2, "分组审议时发言"),
+    (DutyKind.STATION_DUTY, 1, "进站接待群众"),
+    (DutyKind.REPORT_TO_VOTERS, 1, "向选民报告履职情况"),
+    (DutyKind.TRAINING, 2, "参加线上履职培训"),
 )
 REASONS = ("出差在外", "单位有重要会议", "身体不适", "家中有事")
 

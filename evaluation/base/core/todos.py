@@ -41,11 +41,11 @@ class Who:
     department_id: int | None = None
 
 
-KINDS: dict[str, Kind] = {}  # by name; each `Kind` adds itself
+KINDS: dict[str, TodoKind] = {}  # by name; each `TodoKind` adds itself
 
 
 @dataclass(frozen=True, slots=True)
-class Kind:
+class TodoKind:
     """A kind of to-do: its stored name, its title, the page where it is done, and the actions that complete it."""
 
     name: str

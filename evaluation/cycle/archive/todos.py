@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind, Subject, Who
+from evaluation.base.core.todos import Subject, TodoKind, Who
 from evaluation.base.roster.states import Role
 from evaluation.cycle.archive.comparing.outdated import watched
 from evaluation.cycle.archive.models import Bundle, KeptCopy
@@ -15,13 +15,13 @@ from evaluation.cycle.archive.queries import OF_FIGURES, SEALED
 from evaluation.cycle.archive.transitions import ACCEPT_OUTDATED, CORRECT, CORRECT_COPY, CORRECT_REPORT, ISSUE
 from evaluation.cycle.plan.models import Plan
 
-CORRECT_SENT = Kind(
+CORRECT_SENT = TodoKind(
     "archive.correct_sent",
     _("Correct a document that was sent, or keep it"),
     "kept_copy",
     (ISSUE.name, CORRECT_REPORT.name, CORRECT_COPY.name, ACCEPT_OUTDATED.name),
 )
-SEAL_CORRECTION = Kind(
+SEAL_CORRECTION = TodoKind(
     "archive.seal_correction", _("Seal a correction: results have changed"), "archive", (CORRECT.name,)
 )
 

@@ -30,7 +30,7 @@ from evaluation.cycle.meeting.requirements.attendance import Attendance, Person,
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
 from evaluation.cycle.meeting.requirements.quorum import fewest_by_law, fewest_by_rule, has_halls
 from evaluation.cycle.meeting.states import ClockState, MeetingState, Presence, VotingBy
-from evaluation.cycle.meeting.steps import Step, shortened, steps_of, without_passed
+from evaluation.cycle.meeting.steps import RunSheetStep, shortened, steps_of, without_passed
 from evaluation.cycle.meeting.tellers import open_to_teller
 from evaluation.cycle.plan.models import SECOND_REPORTS, Assessment, Plan
 from evaluation.cycle.plan.on_paper import has_reports_on_paper
@@ -270,7 +270,7 @@ def find_attendees(meeting: Meeting, typed: str) -> QuerySet[Attendee]:
     return meeting.attendees.filter(fits | Q(code=words.upper()))
 
 
-def steps_for(meeting: Meeting, orders: Iterable[int] | None = None) -> list[Step]:
+def steps_for(meeting: Meeting, orders: Iterable[int] | None = None) -> list[RunSheetStep]:
     """The run sheet of this meeting by its plan."""
     rules = rules_of(meeting)
     places = list(orders) if orders is not None else list(meeting.deputies.values_list("order", flat=True))
@@ -304,7 +304,7 @@ def done_steps(meeting: Meeting) -> dict[str, StepDone]:
     return {done.step: done for done in meeting.steps_done.filter(undone_at=None).select_related("by__user")}
 
 
-def open_step(meeting: Meeting) -> Step | None:
+def open_step(meeting: Meeting) -> RunSheetStep | None:
     """The step that is due now; None when all are done."""
     done = set(meeting.steps_done.filter(undone_at=None).values_list("step", flat=True))
     return next((step for step in steps_for(meeting) if step.key not in done), None)

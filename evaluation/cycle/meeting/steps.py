@@ -36,7 +36,7 @@ NEVER_UNDONE = frozenset({OPEN_VOTE, CLOSE_VOTE, COUNT, CERTIFY, ANNOUNCE, PRIVA
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class RunSheetStep:
     """One line of the run sheet. `order` is the deputy's place on the agenda, 0 where no deputy is meant."""
 
     kind: str
@@ -57,7 +57,9 @@ class Step:
         return self.kind in {REPORT, QUESTIONS, *SPEECHES}
 
 
-def steps_of(sequence: Sequence[str], orders: Iterable[int], announce: Announce, *, leadership: bool) -> list[Step]:
+def steps_of(
+    sequence: Sequence[str], orders: Iterable[int], announce: Announce, *, leadership: bool
+) -> list[RunSheetStep]:
     """The steps of a meeting.
 
     sequence    the plan's own order of "report", "questions", "vote" and `SPEECHES`
@@ -67,16 +69,23 @@ def steps_of(sequence: Sequence[str], orders: Iterable[int], announce: Announce,
     places = list(orders)
     body = list(_body(sequence, places, announce))
     if leadership and not any(step.kind == LEADERSHIP for step in body):
-        body.append(Step(LEADERSHIP))
-    return [Step(SIGN_IN), Step(QUORUM), Step(SCRUTINEERS), Step(BOX), *body, Step(CLOSE)]
+        body.append(RunSheetStep(LEADERSHIP))
+    return [
+        RunSheetStep(SIGN_IN),
+        RunSheetStep(QUORUM),
+        RunSheetStep(SCRUTINEERS),
+        RunSheetStep(BOX),
+        *body,
+        RunSheetStep(CLOSE),
+    ]
 
 
-def shortened(every: Iterable[Step]) -> list[Step]:
+def shortened(every: Iterable[RunSheetStep]) -> list[RunSheetStep]:
     """The short run sheet: the check-in also checks the quorum, and the opening the box."""
     return [step for step in every if step.kind not in {QUORUM, BOX}]
 
 
-def without_passed(every: Sequence[Step], done: Collection[str]) -> list[Step]:
+def without_passed(every: Sequence[RunSheetStep], done: Collection[str]) -> list[RunSheetStep]:
     """Leave out questions and speeches that have no record although the meeting has gone on beyond them."""
     reached = max((place for place, step in enumerate(every) if step.key in done), default=0)
     return [
@@ -86,12 +95,19 @@ def without_passed(every: Sequence[Step], done: Collection[str]) -> list[Step]:
     ]
 
 
-def _body(sequence: Sequence[str], places: list[int], announce: Announce) -> Iterator[Step]:
+def _body(sequence: Sequence[str], places: list[int], announce: Announce) -> Iterator[RunSheetStep]:
     for part in sequence:
         if part == REPORT:
-            yield from (Step(REPORT, order) for order in places)
+            yield from (RunSheetStep(REPORT, order) for order in places)
         elif part == "vote":
-            outcome = Step(ANNOUNCE if announce == "on_the_spot" else PRIVATE)
-            yield from (Step(SLIPS), Step(OPEN_VOTE), Step(CLOSE_VOTE), Step(COUNT), Step(CERTIFY), outcome)
+            outcome = RunSheetStep(ANNOUNCE if announce == "on_the_spot" else PRIVATE)
+            yield from (
+                RunSheetStep(SLIPS),
+                RunSheetStep(OPEN_VOTE),
+                RunSheetStep(CLOSE_VOTE),
+                RunSheetStep(COUNT),
+                RunSheetStep(CERTIFY),
+                outcome,
+            )
         elif part in {QUESTIONS, *SPEECHES}:
-            yield Step(part)
+            yield RunSheetStep(part)

@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.samples import sample
 from documents.statements import chair, own_lines
 from evaluation.cycle.meeting import steps
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 
 if TYPE_CHECKING:
     from documents.facts import HostScript
@@ -95,7 +95,7 @@ WORDING = {
 }
 
 
-def step_label(step: Step, name: str = "") -> str:
+def step_label(step: RunSheetStep, name: str = "") -> str:
     """The step in words; `name` is the deputy's where one is meant."""
     if step.kind == steps.REPORT:
         return gettext("Report: %(name)s") % {"name": name or step.order}

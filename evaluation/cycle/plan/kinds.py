@@ -14,7 +14,7 @@ from voting.count.kinds import PLAIN_BALLOT, BallotSpec
 from voting.count.rules import Base, GradingRule, Threshold
 
 
-class Kind(Enum):
+class ParameterKind(Enum):
     """A value's type, which determines how it is parsed, displayed (`wording`) and edited (`forms`)."""
 
     ONE_OF = auto()
@@ -137,7 +137,7 @@ class Coverage:
 class Parameter:
     """One rule. `default`: its value where a scheme is silent; without one every scheme states it."""
 
-    kind: Kind
+    kind: ParameterKind
     section: Section
     label: Promise
     help: Promise | str = ""
@@ -162,7 +162,13 @@ class Parameter:
 
 
 def rule(
-    kind: Kind, section: Section, label: Promise, help_text: Promise | str = "", *, optional: bool = False, **facts: Any
+    kind: ParameterKind,
+    section: Section,
+    label: Promise,
+    help_text: Promise | str = "",
+    *,
+    optional: bool = False,
+    **facts: Any,
 ) -> Any:
     """Declare a rule as a field of `parameters.Rules`. `optional`: a text that its constructor does not need."""
     declared = {"parameter": Parameter(kind, section, label, help_text, **facts)}
@@ -172,23 +178,23 @@ def rule(
 
 
 # parsers for stored values
-READ: dict[Kind, Callable[[Any], Any]] = {
-    Kind.ONE_OF: str,
-    Kind.SOME_OF: tuple,
-    Kind.NUMBER: int,
-    Kind.SHARE: lambda share: Fraction(share) if share else None,
-    Kind.SWITCH: bool,
-    Kind.TEXT: str,
-    Kind.GRADES: tuple,
-    Kind.THRESHOLD: Threshold.of,
-    Kind.POOR_VOTES: _poor_votes,
-    Kind.GRADING: lambda facts: GradingRule.of(facts) if facts else None,
-    Kind.WARNINGS: lambda rows: tuple(ResultWarning.of(each) for each in rows),
-    Kind.COVERAGE: Coverage.of,
-    Kind.RETENTION: dict,
-    Kind.BALLOT: lambda stored: BallotSpec.of(stored) if stored else PLAIN_BALLOT,
-    Kind.VOTER_GROUPS: lambda rows: tuple(VoterGroup(row["name"], Fraction(row["weight"])) for row in rows),
-    Kind.WORKING_DAYS: lambda days: tuple(map(int, days)),
+READ: dict[ParameterKind, Callable[[Any], Any]] = {
+    ParameterKind.ONE_OF: str,
+    ParameterKind.SOME_OF: tuple,
+    ParameterKind.NUMBER: int,
+    ParameterKind.SHARE: lambda share: Fraction(share) if share else None,
+    ParameterKind.SWITCH: bool,
+    ParameterKind.TEXT: str,
+    ParameterKind.GRADES: tuple,
+    ParameterKind.THRESHOLD: Threshold.of,
+    ParameterKind.POOR_VOTES: _poor_votes,
+    ParameterKind.GRADING: lambda facts: GradingRule.of(facts) if facts else None,
+    ParameterKind.WARNINGS: lambda rows: tuple(ResultWarning.of(each) for each in rows),
+    ParameterKind.COVERAGE: Coverage.of,
+    ParameterKind.RETENTION: dict,
+    ParameterKind.BALLOT: lambda stored: BallotSpec.of(stored) if stored else PLAIN_BALLOT,
+    ParameterKind.VOTER_GROUPS: lambda rows: tuple(VoterGroup(row["name"], Fraction(row["weight"])) for row in rows),
+    ParameterKind.WORKING_DAYS: lambda days: tuple(map(int, days)),
 }
 
 RETENTION_YEARS = {

@@ -16,8 +16,8 @@ from evaluation.base.roster.states import Level
 from evaluation.cycle.plan.kinds import (
     RETENTION_YEARS,
     Coverage,
-    Kind,
     Parameter,
+    ParameterKind,
     ResultWarning,
     Section,
     VoterGroup,
@@ -34,7 +34,7 @@ class Rules:
     """All plan rules, typed. The only place that declares each rule's name, default and page section."""
 
     evaluators: Literal["committee", "voters", "deputies", "colleagues", "public", "others"] = rule(
-        Kind.ONE_OF,
+        ParameterKind.ONE_OF,
         Section.MEETING,
         _("Who evaluates"),
         choices={
@@ -48,7 +48,7 @@ class Rules:
         frozen=True,
     )
     voters_name: str = rule(
-        Kind.TEXT,
+        ParameterKind.TEXT,
         Section.MEETING,
         _("What those who vote are called"),
         _("Printed as entered, for example “服务对象代表”. Leave blank for the usual name."),
@@ -56,7 +56,7 @@ class Rules:
         optional=True,
     )
     held_by: str = rule(
-        Kind.ONE_OF,
+        ParameterKind.ONE_OF,
         Section.MEETING,
         _("Who holds the meeting"),
         _("Where voters evaluate, each group usually holds its own. At a session, its presidium signs."),
@@ -70,7 +70,7 @@ class Rules:
         optional=True,
     )
     evaluation_name: str = rule(
-        Kind.TEXT,
+        ParameterKind.TEXT,
         Section.WHO,
         _("What the evaluation is called"),
         _("For titles, for example “民生实事项目满意度测评”. Leave blank for the usual name."),
@@ -78,14 +78,14 @@ class Rules:
         optional=True,
     )
     reporting_level: tuple[str, ...] = rule(
-        Kind.SOME_OF,
+        ParameterKind.SOME_OF,
         Section.WHO,
         _("Level of reporting deputies"),
         choices=dict(zip(Level.values, Level.labels, strict=True)),
         frozen=True,
     )
     legal_basis: str = rule(
-        Kind.TEXT,
+        ParameterKind.TEXT,
         Section.WHO,
         _("Basis for the plan"),
         _("This follows “根据” in the plan document. List the laws and local rules with their reference numbers."),
@@ -95,7 +95,7 @@ class Rules:
         ),
     )
     approved_by: Literal["chairs", "committee", "presidium", "nobody"] = rule(
-        Kind.ONE_OF,
+        ParameterKind.ONE_OF,
         Section.WHO,
         _("Who approves the plan before it is published"),
         choices={
@@ -108,13 +108,13 @@ class Rules:
         frozen=True,
     )
     coverage: Coverage = rule(
-        Kind.COVERAGE,
+        ParameterKind.COVERAGE,
         Section.WHO,
         _("How often each deputy reports"),
         default={"every_years": 0, "once_a_term": False, "share_a_year": ""},
     )
     period: Literal["since_elected", "year", "since_last_year", "none"] = rule(
-        Kind.ONE_OF,
+        ParameterKind.ONE_OF,
         Section.REPORT,
         _("Reporting period"),
         choices={
@@ -126,7 +126,7 @@ class Rules:
         frozen=True,
     )
     word_limit: int = rule(
-        Kind.NUMBER,
+        ParameterKind.NUMBER,
         Section.REPORT,
         _("Report word limit"),
         _("0 means no limit. Counted as in Word."),
@@ -134,24 +134,28 @@ class Rules:
         nothing=_("no limit"),
     )
     word_minimum: int = rule(
-        Kind.NUMBER,
+        ParameterKind.NUMBER,
         Section.REPORT,
         _("Minimum report length (words)"),
         _("0 means no minimum. Counted as in Word."),
         default=0,
     )
     oral_share: Fraction | None = rule(
-        Kind.SHARE,
+        ParameterKind.SHARE,
         Section.REPORT,
         _("Share of reporting deputies who speak"),
         _("For example 1/3 or 25 per cent. The others report in writing. Leave blank if no share is set."),
         default="",
     )
     written_on_ballot: bool = rule(
-        Kind.SWITCH, Section.MEETING, _("Deputies who report in writing are on the ballot"), default=True, frozen=True
+        ParameterKind.SWITCH,
+        Section.MEETING,
+        _("Deputies who report in writing are on the ballot"),
+        default=True,
+        frozen=True,
     )
     minutes_limit: int = rule(
-        Kind.NUMBER,
+        ParameterKind.NUMBER,
         Section.REPORT,
         _("Report time limit (minutes)"),
         _("0 means no limit."),
@@ -159,14 +163,14 @@ class Rules:
         nothing=_("no limit"),
     )
     meeting_name: str = rule(
-        Kind.TEXT,
+        ParameterKind.TEXT,
         Section.MEETING,
         _("What the meeting is called"),
         _("Used in meeting titles and documents."),
         default="述职评议会",
     )
     sequence: tuple[str, ...] = rule(
-        Kind.SOME_OF,
+        ParameterKind.SOME_OF,
         Section.MEETING,
         _("Meeting procedure"),
         choices={
@@ -180,23 +184,31 @@ class Rules:
         edited=False,
     )
     invited: str = rule(
-        Kind.TEXT, Section.MEETING, _("Non-voting invitees"), _("This appears in the plan document."), default=""
+        ParameterKind.TEXT,
+        Section.MEETING,
+        _("Non-voting invitees"),
+        _("This appears in the plan document."),
+        default="",
     )
     voters_about: int = rule(
-        Kind.NUMBER, Section.MEETING, _("Approximate number of voters"), _("0 means not stated."), default=0
+        ParameterKind.NUMBER, Section.MEETING, _("Approximate number of voters"), _("0 means not stated."), default=0
     )
     voters_minimum: int = rule(
-        Kind.NUMBER, Section.MEETING, _("Minimum number of voters present"), _("0 means not stated."), default=0
+        ParameterKind.NUMBER,
+        Section.MEETING,
+        _("Minimum number of voters present"),
+        _("0 means not stated."),
+        default=0,
     )
     voters_share: Fraction | None = rule(
-        Kind.SHARE,
+        ParameterKind.SHARE,
         Section.MEETING,
         _("Minimum share of the constituency's voters present"),
         _("Of all registered voters of the constituency. Leave blank if no share is set."),
         default="",
     )
     by_constituency: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.MEETING,
         _("Each constituency has its own meeting"),
         _("The deputies are proposed by constituency, and each meeting bears its name."),
@@ -204,16 +216,18 @@ class Rules:
         optional=True,
     )
     own_constituency_only: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.MEETING,
         _("Voters rate only the deputies of their own constituency"),
         default=False,
         frozen=True,
     )
-    leadership_remarks: bool = rule(Kind.SWITCH, Section.MEETING, _("Leaders' remarks"), default=False)
-    ballot: BallotSpec = rule(Kind.BALLOT, Section.GRADES, _("Kind of ballot"), default={}, frozen=True, edited=False)
+    leadership_remarks: bool = rule(ParameterKind.SWITCH, Section.MEETING, _("Leaders' remarks"), default=False)
+    ballot: BallotSpec = rule(
+        ParameterKind.BALLOT, Section.GRADES, _("Kind of ballot"), default={}, frozen=True, edited=False
+    )
     voter_groups: tuple[VoterGroup, ...] = rule(
-        Kind.VOTER_GROUPS,
+        ParameterKind.VOTER_GROUPS,
         Section.GRADES,
         _("Several halls, or weighted groups of voters"),
         _("One a line, the main meeting first. For groups add the weight, such as “人大代表 70”."),
@@ -222,10 +236,10 @@ class Rules:
         edited=False,
     )
     scale: tuple[str, ...] = rule(
-        Kind.GRADES, Section.GRADES, _("Grades, best first"), _("One grade per line."), frozen=True
+        ParameterKind.GRADES, Section.GRADES, _("Grades, best first"), _("One grade per line."), frozen=True
     )
     grading: GradingRule | None = rule(
-        Kind.GRADING,
+        ParameterKind.GRADING,
         Section.GRADES,
         _("Grading rule"),
         _("The first condition met decides. Leave the share blank for the grade that the rest get."),
@@ -233,7 +247,7 @@ class Rules:
         frozen=True,
     )
     warnings: tuple[ResultWarning, ...] = rule(
-        Kind.WARNINGS,
+        ParameterKind.WARNINGS,
         Section.GRADES,
         _("Warnings shown with results"),
         _("For information only. Nothing happens automatically."),
@@ -241,7 +255,7 @@ class Rules:
         frozen=True,
     )
     blank_is: Literal["abstain", "invalid"] = rule(
-        Kind.ONE_OF,
+        ParameterKind.ONE_OF,
         Section.GRADES,
         _("An unmarked row counts as"),
         choices={"abstain": _("an abstention"), "invalid": _("an invalid row")},
@@ -249,7 +263,7 @@ class Rules:
         frozen=True,
     )
     void_scope: Literal["row", "ballot"] = rule(
-        Kind.ONE_OF,
+        ParameterKind.ONE_OF,
         Section.GRADES,
         _("An invalid mark spoils"),
         choices={"row": _("that row only"), "ballot": _("the whole ballot")},
@@ -257,14 +271,14 @@ class Rules:
         frozen=True,
     )
     quorum: Threshold = rule(
-        Kind.THRESHOLD,
+        ParameterKind.THRESHOLD,
         Section.GRADES,
         _("Meeting quorum"),
         default={"op": ">", "share": "1/2", "base": "due"},
         frozen=True,
     )
     own_line: Literal["filled", "blank", "recused"] = rule(  # `recused`: in no base of that line
-        Kind.ONE_OF,
+        ParameterKind.ONE_OF,
         Section.MEETING,
         _("A reporting deputy who also votes"),
         _(
@@ -280,14 +294,20 @@ class Rules:
         frozen=True,
     )
     ballot_remarks: bool = rule(
-        Kind.SWITCH, Section.MEETING, _("Voters can add a short comment"), default=True, frozen=True
+        ParameterKind.SWITCH, Section.MEETING, _("Voters can add a short comment"), default=True, frozen=True
     )
-    receipts: bool = rule(Kind.SWITCH, Section.MEETING, _("Voters can keep a receipt"), default=True, frozen=True)
+    receipts: bool = rule(
+        ParameterKind.SWITCH, Section.MEETING, _("Voters can keep a receipt"), default=True, frozen=True
+    )
     key_cards: bool = rule(
-        Kind.SWITCH, Section.MEETING, _("Two key cards are needed to open the ballot box"), default=False, frozen=True
+        ParameterKind.SWITCH,
+        Section.MEETING,
+        _("Two key cards are needed to open the ballot box"),
+        default=False,
+        frozen=True,
     )
     smallest_group: int = rule(
-        Kind.NUMBER,
+        ParameterKind.NUMBER,
         Section.MEETING,
         _("Minimum group size in figures"),
         _("Smaller groups are never shown separately."),
@@ -295,21 +315,21 @@ class Rules:
         frozen=True,
     )
     announce: Literal["on_the_spot", "private"] = rule(
-        Kind.ONE_OF,
+        ParameterKind.ONE_OF,
         Section.AFTER,
         _("How results are shared"),
         choices={"on_the_spot": _("Announced at the meeting"), "private": _("Shared privately after the meeting")},
         frozen=True,
     )
     published_later: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.AFTER,
         _("Results are published after the meeting"),
         _("For example on a notice board, in addition to how they are first made known."),
         default=False,
     )
     poor_grades: Literal["lowest", "two_lowest"] = rule(
-        Kind.ONE_OF,
+        ParameterKind.ONE_OF,
         Section.AFTER,
         _("Grades that count as a poor result"),
         _("If a rate of satisfaction includes the second lowest grade, choose the lowest only."),
@@ -318,7 +338,7 @@ class Rules:
         frozen=True,
     )
     poor_votes: Threshold = rule(
-        Kind.POOR_VOTES,
+        ParameterKind.POOR_VOTES,
         Section.AFTER,
         _("Votes that make a result poor"),
         _("Applies only if the plan has no grading rule."),
@@ -326,7 +346,7 @@ class Rules:
         frozen=True,
     )
     after_poor: tuple[str, ...] = rule(
-        Kind.SOME_OF,
+        ParameterKind.SOME_OF,
         Section.AFTER,
         _("What follows a poor result"),
         choices={
@@ -337,7 +357,7 @@ class Rules:
         default=[],
     )
     second_report_months: int = rule(
-        Kind.NUMBER,
+        ParameterKind.NUMBER,
         Section.AFTER,
         _("Months allowed for a second report"),
         _("Counted from the meeting. Applies only if a second report follows a poor result."),
@@ -345,7 +365,7 @@ class Rules:
         optional=True,
     )
     reviewed_by: Literal["office", "group_leader", "person"] = rule(
-        Kind.ONE_OF,
+        ParameterKind.ONE_OF,
         Section.REPORT,
         _("Who handles each deputy's report and what follows"),
         _("The same person does so in every stage. No one handles their own."),
@@ -357,7 +377,7 @@ class Rules:
         frozen=True,
     )
     peers_review: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.REPORT,
         _("People evaluated at the same meeting may handle each other's reports"),
         _("If this is off, the office or a substitute does it. Before publishing, you see who next to each deputy."),
@@ -365,7 +385,7 @@ class Rules:
         frozen=True,
     )
     reviewer_reads: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.REPORT,
         _("A named reviewer who is not being evaluated also reads voters' own words"),
         _("Otherwise only the office reads them. Use it where the office's own clerk is evaluated."),
@@ -373,7 +393,7 @@ class Rules:
         optional=True,
     )
     leader_collects: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.REPORT,
         _("Group leaders collect the reports"),
         _("The plan and the notice then say so, even if others handle the reports."),
@@ -381,7 +401,7 @@ class Rules:
         optional=True,
     )
     office_takes_plans: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.REPORT,
         _("Rectification plans go to the office"),
         _("The letters then say so, even if others tell the results."),
@@ -390,7 +410,7 @@ class Rules:
         stage=Stage.RECTIFICATION,
     )
     stages: tuple[str, ...] = rule(
-        Kind.SOME_OF,
+        ParameterKind.SOME_OF,
         Section.AFTER,
         _("Additional stages"),
         _("Unused stages create no to-dos or documents."),
@@ -398,7 +418,7 @@ class Rules:
         default=[],
     )
     demanded: tuple[str, ...] = rule(
-        Kind.SOME_OF,
+        ParameterKind.SOME_OF,
         Section.AFTER,
         _("Stages that must be done"),
         _("The others stay on offer, and nobody is asked for them. Without a review, a report counts once it is in."),
@@ -407,7 +427,7 @@ class Rules:
         optional=True,
     )
     channels: tuple[str, ...] = rule(
-        Kind.SOME_OF,
+        ParameterKind.SOME_OF,
         Section.REPORT,
         _("Opinion channels"),
         _("With the anonymous web form you get a poster that voters scan."),
@@ -421,10 +441,10 @@ class Rules:
         default=["visit", "forum", "station", "telephone"],
         stage=Stage.OPINIONS,
     )
-    use_of_result: str = rule(Kind.TEXT, Section.AFTER, _("How results are used"), default="")
-    commends: bool = rule(Kind.SWITCH, Section.AFTER, _("Outstanding deputies are chosen"), default=False)
+    use_of_result: str = rule(ParameterKind.TEXT, Section.AFTER, _("How results are used"), default="")
+    commends: bool = rule(ParameterKind.SWITCH, Section.AFTER, _("Outstanding deputies are chosen"), default=False)
     report_to: Literal["committee", "presidium", "higher", "own_congress", "named"] = rule(
-        Kind.ONE_OF,
+        ParameterKind.ONE_OF,
         Section.AFTER,
         _("Higher body to report to"),
         choices={
@@ -437,14 +457,14 @@ class Rules:
         default="committee",
     )
     report_to_name: str = rule(
-        Kind.TEXT,
+        ParameterKind.TEXT,
         Section.AFTER,
         _("Name of the body to report to"),
         _("Printed as entered at the top of the report. Leave blank to use the name from the settings."),
         default="",
     )
     report_from_name: str = rule(
-        Kind.TEXT,
+        ParameterKind.TEXT,
         Section.AFTER,
         _("Who signs the report to that body"),
         _("Printed as entered above the date. Leave blank to use the name from the settings."),
@@ -452,7 +472,7 @@ class Rules:
         optional=True,
     )
     offers_letters: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.AFTER,
         _("Feedback letters are on offer even without a feedback stage"),
         default=True,
@@ -461,7 +481,7 @@ class Rules:
         stage=Stage.FEEDBACK,
     )
     hands_over_letters: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.AFTER,
         _("After an announcement, feedback is complete once the letters are handed over"),
         _("Applies only if the plan has a feedback stage."),
@@ -471,7 +491,7 @@ class Rules:
         stage=Stage.FEEDBACK,
     )
     objections: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.AFTER,
         _("Deputies acknowledge their result or object to it"),
         _("Otherwise a result is final once it is told."),
@@ -481,7 +501,7 @@ class Rules:
         stage=Stage.FEEDBACK,
     )
     objection_days: int = rule(
-        Kind.NUMBER,
+        ParameterKind.NUMBER,
         Section.AFTER,
         _("Days allowed to object to a result"),
         _("Counted from when the deputy is notified. No response counts as acknowledgement. 0 means no deadline."),
@@ -489,7 +509,7 @@ class Rules:
         stage=Stage.FEEDBACK,
     )
     feedback_days: int = rule(
-        Kind.NUMBER,
+        ParameterKind.NUMBER,
         Section.AFTER,
         _("Days after the meeting to give feedback"),
         _("Counted from the day on which the meeting was held. 0 means until the stage ends."),
@@ -498,7 +518,7 @@ class Rules:
         stage=Stage.FEEDBACK,
     )
     measures_days: int = rule(
-        Kind.NUMBER,
+        ParameterKind.NUMBER,
         Section.AFTER,
         _("Days allowed to plan rectification measures"),
         _("Counted from when the deputy is notified, up to the end of the stage. 0 means until the stage ends."),
@@ -506,7 +526,7 @@ class Rules:
         stage=Stage.RECTIFICATION,
     )
     measures_from_meeting: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.AFTER,
         _("The days to plan measures count from the meeting"),
         default=False,
@@ -514,7 +534,7 @@ class Rules:
         stage=Stage.RECTIFICATION,
     )
     measures_by: str = rule(
-        Kind.TEXT,
+        ParameterKind.TEXT,
         Section.AFTER,
         _("Last day for rectification plans"),
         _("As in “12月5日”. If days are allowed too, the earlier day applies."),
@@ -523,7 +543,7 @@ class Rules:
         stage=Stage.RECTIFICATION,
     )
     rectify_within: str = rule(
-        Kind.TEXT,
+        ParameterKind.TEXT,
         Section.AFTER,
         _("Time allowed to finish rectifying"),
         _("As in “会后60日内” or “会后3个月内”. Counted for each deputy, in place of the stage's last day."),
@@ -532,7 +552,7 @@ class Rules:
         stage=Stage.RECTIFICATION,
     )
     sign_off: bool = rule(
-        Kind.SWITCH,
+        ParameterKind.SWITCH,
         Section.AFTER,
         _("Each measure has a deadline and is signed off"),
         _("Otherwise the stage is over once the measures are drawn up, and each is ticked when it is done."),
@@ -542,7 +562,7 @@ class Rules:
         stage=Stage.RECTIFICATION,
     )
     escalate_after_days: int = rule(
-        Kind.NUMBER,
+        ParameterKind.NUMBER,
         Section.AFTER,
         _("Days before overdue rectification is escalated"),
         _("Goes to the organiser and the person who signs off. 0 means never."),
@@ -550,24 +570,24 @@ class Rules:
         stage=Stage.RECTIFICATION,
     )
     remind_before: tuple[int, ...] = rule(  # on the day itself there is always a reminder
-        Kind.WORKING_DAYS,
+        ParameterKind.WORKING_DAYS,
         Section.OFFICE,
         _("Reminders before a deadline"),
         _("Working days before, for example 5, 3, 1. Leave blank for none. A reminder is always sent on the day."),
         default=[3],
     )
     remind_after: tuple[int, ...] = rule(
-        Kind.WORKING_DAYS,
+        ParameterKind.WORKING_DAYS,
         Section.OFFICE,
         _("Reminders after a deadline"),
         _("Working days after, for example 1, 5. Leave blank for none."),
         default=[1, 5],
     )
     anonymous_lookup_days: int = rule(
-        Kind.NUMBER, Section.OFFICE, _("Days allowed to look up an opinion"), default=365, stage=Stage.OPINIONS
+        ParameterKind.NUMBER, Section.OFFICE, _("Days allowed to look up an opinion"), default=365, stage=Stage.OPINIONS
     )
     retention: Mapping[str, int] = rule(  # class of papers (documents.bundle.RETAINED) → years
-        Kind.RETENTION,
+        ParameterKind.RETENTION,
         Section.OFFICE,
         _("Retention period"),
         _("In years, starting the following year. 0 means permanently."),

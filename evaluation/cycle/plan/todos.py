@@ -11,7 +11,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet, prefetch_related_obj
 from documents.registry import dotted_path
 from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind, Reminders, Subject, Who
+from evaluation.base.core.todos import Reminders, Subject, TodoKind, Who
 from evaluation.base.roster.accounts.lapsing import lapsed_among
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
@@ -49,7 +49,7 @@ def about_deputies(*joins: str, without: Sequence[str] = (), lasting: bool = Fal
     return register
 
 
-def waived_on_paper(stage: Stage, *kinds: Kind) -> None:
+def waived_on_paper(stage: Stage, *kinds: TodoKind) -> None:
     """Nobody is asked for these in a plan whose `stage` was done on paper."""
     for kind in kinds:
         _waived[kind.name].add(stage)
@@ -129,7 +129,7 @@ def last_day(assessment: Assessment, *stages: Stage) -> date | None:
     return next((days[stage][1] for stage in stages if stage in days), None)
 
 
-def ask_deputy(kind: Kind, about: Assessment, due_on: date | None, expires_on: date | None = None) -> Todo:
+def ask_deputy(kind: TodoKind, about: Assessment, due_on: date | None, expires_on: date | None = None) -> Todo:
     """Ask the deputy, whether or not they can sign in yet, or a unit that can; for anybody else, the office."""
     if about.department_id and about.subject.accounts.filter(ended_at=None).exists():
         return _ask(kind, Who(Role.DEPARTMENT, department_id=about.department_id), about, due_on, expires_on)
@@ -147,11 +147,11 @@ def subject_is_late() -> Q:
     return Q(Exists(todos.late().filter(subject_type="plan.assessment", subject_id=OuterRef("pk"), kind__in=own)))
 
 
-def ask_reviewer(kind: Kind, about: Assessment, due_on: date | None) -> Todo:
+def ask_reviewer(kind: TodoKind, about: Assessment, due_on: date | None) -> Todo:
     return _ask(kind, reviewer_of(about), about, due_on, None)
 
 
-def ask_office(kind: Kind, about: Assessment, due_on: date | None) -> Todo:
+def ask_office(kind: TodoKind, about: Assessment, due_on: date | None) -> Todo:
     return _ask(kind, Who(Role.ORGANISER), about, due_on, None)
 
 
@@ -163,7 +163,7 @@ def reviewer_of(about: Assessment, lapsed: Collection[int] = ()) -> Who:
     return Who(named.role, named.group_id or about.group_id, member_id=named.pk)
 
 
-def _ask(kind: Kind, who: Who, about: Assessment, due_on: date | None, expires_on: date | None) -> Todo:
+def _ask(kind: TodoKind, who: Who, about: Assessment, due_on: date | None, expires_on: date | None) -> Todo:
     plan = about.plan
     return kind.ask(
         who, about, congress_id=plan.congress_id, period=period_of(plan), due_on=due_on, expires_on=expires_on

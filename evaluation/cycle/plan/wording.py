@@ -27,7 +27,7 @@ from evaluation.cycle.plan.ballots.words import (
     share_words,
     threshold_words,
 )
-from evaluation.cycle.plan.kinds import POOR_WHEN, READ, Coverage, Kind, ResultWarning
+from evaluation.cycle.plan.kinds import POOR_WHEN, READ, Coverage, ParameterKind, ResultWarning
 from evaluation.cycle.plan.parameters import PARAMETERS, Rules, retained_in
 from voting.count.rules import Asked, GradingRule, Threshold, Verdict
 
@@ -192,12 +192,12 @@ def _counts(counts: Mapping[str, int]) -> str:
 def words_for(key: str, value: Any) -> str:
     """Format a stored parameter value for display."""
     parameter = PARAMETERS[key]
-    if parameter.kind in (Kind.BALLOT, Kind.VOTER_GROUPS):
-        words = ballot_words if parameter.kind == Kind.BALLOT else groups_words
+    if parameter.kind in (ParameterKind.BALLOT, ParameterKind.VOTER_GROUPS):
+        words = ballot_words if parameter.kind == ParameterKind.BALLOT else groups_words
         return words(READ[parameter.kind](value))
     if parameter.kind in _WORDS_BY_KIND:
         return _WORDS_BY_KIND[parameter.kind](value)
-    if parameter.kind in (Kind.ONE_OF, Kind.SOME_OF):
+    if parameter.kind in (ParameterKind.ONE_OF, ParameterKind.SOME_OF):
         chosen = value if isinstance(value, list) else [value]
         return join_words(parameter.choices.get(name, name) for name in chosen) or _("none")
     return str(value or parameter.nothing or _("not stated"))
@@ -252,15 +252,17 @@ def _coverage(coverage: Coverage) -> str:
     return words
 
 
-_WORDS_BY_KIND: dict[Kind, Callable[[Any], str]] = {
-    Kind.SWITCH: lambda value: _("yes") if value else _("no"),
-    Kind.SHARE: lambda share: share_words(Fraction(share)) if share else _("not stated"),
-    Kind.GRADES: join_words,
-    Kind.THRESHOLD: lambda facts: threshold_words(Threshold.of(facts)),
-    Kind.GRADING: lambda facts: rule_words(GradingRule.of(facts)) if facts else _("No grade: vote counts only"),
-    Kind.WARNINGS: lambda rows: warnings_words([ResultWarning.of(each) for each in rows]) or _("none"),
-    Kind.POOR_VOTES: _poor_votes,
-    Kind.COVERAGE: lambda facts: _coverage(Coverage.of(facts)),
-    Kind.RETENTION: _retention,
-    Kind.WORKING_DAYS: _working_days,
+_WORDS_BY_KIND: dict[ParameterKind, Callable[[Any], str]] = {
+    ParameterKind.SWITCH: lambda value: _("yes") if value else _("no"),
+    ParameterKind.SHARE: lambda share: share_words(Fraction(share)) if share else _("not stated"),
+    ParameterKind.GRADES: join_words,
+    ParameterKind.THRESHOLD: lambda facts: threshold_words(Threshold.of(facts)),
+    ParameterKind.GRADING: lambda facts: (
+        rule_words(GradingRule.of(facts)) if facts else _("No grade: vote counts only")
+    ),
+    ParameterKind.WARNINGS: lambda rows: warnings_words([ResultWarning.of(each) for each in rows]) or _("none"),
+    ParameterKind.POOR_VOTES: _poor_votes,
+    ParameterKind.COVERAGE: lambda facts: _coverage(Coverage.of(facts)),
+    ParameterKind.RETENTION: _retention,
+    ParameterKind.WORKING_DAYS: _working_days,
 }

@@ -13,7 +13,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.cases.deadlines import earliest
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind, refresh
+from evaluation.base.core.todos import TodoKind, refresh
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Assessment, Plan
@@ -34,68 +34,70 @@ from evaluation.cycle.result.states import ResultState
 from evaluation.cycle.result.todos import ACKNOWLEDGE, has_named_reader, is_final
 from evaluation.cycle.result.work_deadline import rectification_ends
 
-PLAN = Kind(
+PLAN = TodoKind(
     PLAN_TODO,
     _("List the problems and plan a measure for each"),
     "list_of_items",
     ("rectification.plan_item",),
     to_record=_("Record the problems and their measures"),
 )
-CARRY_OUT = Kind(
+CARRY_OUT = TodoKind(
     "rectification.carry_out",
     _("Carry out the measures and report back"),
     "list_of_items",
     ("rectification.hand_in_item",),
     to_record=_("Record how the measures were carried out"),
 )
-SIGN_OFF = Kind(
+SIGN_OFF = TodoKind(
     "rectification.sign_off",
     _("Sign off or return items"),
     "list_of_items",
     ("rectification.sign_off_item", "rectification.return_item"),
 )
-CLOSE = Kind("rectification.close", _("Close this year's list"), "list_of_items", ("rectification.close_list",))
+CLOSE = TodoKind("rectification.close", _("Close this year's list"), "list_of_items", ("rectification.close_list",))
 
 
-LIST = Kind(
+LIST = TodoKind(
     "rectification.list_problems",
     _("Poor result: list the problems to rectify"),
     "list_of_items",
     ("rectification.add_item",),
 )
-END = Kind(
+END = TodoKind(
     "rectification.end_items",
     _("Mandate ended: discontinue the open items"),
     "list_of_items",
     ("rectification.end_item",),
 )
 # asked by earlier releases only: an empty list needs no closing
-BEGIN = Kind("rectification.begin", _("List the problems, or close the list if there are none"), "list_of_items", ())
-DECIDE = Kind(
+BEGIN = TodoKind(
+    "rectification.begin", _("List the problems, or close the list if there are none"), "list_of_items", ()
+)
+DECIDE = TodoKind(
     "rectification.decide_problems",
     _("Decide on each problem that was raised"),
     "decide_problems",
     ("rectification.add_item", "rectification.decide_problem"),
 )
-DECIDE_FOR_LEAVER = Kind(
+DECIDE_FOR_LEAVER = TodoKind(
     "rectification.decide_for_leaver",
     _("Mandate ended: say what became of the problems that were raised"),
     "decide_problems",
     ("rectification.decide_problem",),
 )
-APPROVE = Kind(
+APPROVE = TodoKind(
     "rectification.approve_items",
     _("Approve the proposed items and deadlines"),
     "decide_problems",
     ("rectification.approve_item",),
 )
-WORD = Kind(
+WORD = TodoKind(
     "rectification.word_items",
     _("The source of an item was changed or withdrawn: word it anew"),
     "list_of_items",
     ("rectification.correct_item", "rectification.unlist_item"),
 )
-RULE = Kind(
+RULE = TodoKind(
     "rectification.rule_on_disputes",
     _("A voter says an item is not resolved: check it"),
     "list_of_items",
@@ -240,7 +242,7 @@ def _days(items: Sequence[Item]) -> list[date]:
     return [item.due_on for item in items if item.due_on]
 
 
-def _stored(*kinds: Kind) -> QuerySet[Todo]:
+def _stored(*kinds: TodoKind) -> QuerySet[Todo]:
     return Todo.objects.filter(subject_type="plan.assessment", kind__in=[kind.name for kind in kinds])
 
 

@@ -11,19 +11,19 @@ from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.report.hooks import COUNTED_WORK
 from evaluation.cycle.report.queries import first_day_reported
-from evaluation.work.duty.kinds import Kind, Part
+from evaluation.work.duty.kinds import DutyKind, Part
 from evaluation.work.duty.queries import verified
 
 # what papers call 视察、调研等活动
 _ACTIVITIES = frozenset(
     {
-        Kind.INSPECTION,
-        Kind.RESEARCH,
-        Kind.LAW_CHECK,
-        Kind.GROUP_ACTIVITY,
-        Kind.THEMED_ACTIVITY,
-        Kind.SUGGESTION_FOLLOW_UP,
-        Kind.FORUM,
+        DutyKind.INSPECTION,
+        DutyKind.RESEARCH,
+        DutyKind.LAW_CHECK,
+        DutyKind.GROUP_ACTIVITY,
+        DutyKind.THEMED_ACTIVITY,
+        DutyKind.SUGGESTION_FOLLOW_UP,
+        DutyKind.FORUM,
     }
 )
 
@@ -42,7 +42,7 @@ def duty_totals(plan: Plan, subjects: Sequence[Assessment], until: date) -> tupl
     first = min(since.values())
     suggestions, activities, years = Counter[int](), Counter[int](), set[int]()
     for fact in COUNTED_WORK.answer(plan.congress, verified(plan.congress, first, until, list(holders))):
-        deputy, is_led = holders[fact.mandate_id], fact.kind == Kind.SUGGESTION and fact.part != Part.CO_SIGNER
+        deputy, is_led = holders[fact.mandate_id], fact.kind == DutyKind.SUGGESTION and fact.part != Part.CO_SIGNER
         if fact.day >= since[deputy] and (is_led or fact.kind in _ACTIVITIES):
             (suggestions if is_led else activities)[seated[deputy].pk] += fact.quantity
             years.add(fact.day.year)

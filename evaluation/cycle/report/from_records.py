@@ -11,53 +11,68 @@ from datetime import date
 
 from documents.statements.count import day_words
 from evaluation.cycle.report.outline import end_of_heading, with_section
-from evaluation.work.duty.kinds import Kind, Part
+from evaluation.work.duty.kinds import DutyKind, Part
 
-ORDER: dict[str, int] = {kind: number for number, kind in enumerate(Kind)}
+ORDER: dict[str, int] = {kind: number for number, kind in enumerate(DutyKind)}
 LEFT_OPEN = "上年以来还没有办完的事项"  # heading
 EXAMPLES = 5  # per content item, the latest
 # record kinds → keywords in priority order; a record goes under the item in which one stands earliest
-BELONGS: tuple[tuple[tuple[Kind, ...], tuple[str, ...]], ...] = (
-    ((Kind.SESSION, Kind.COMMITTEE_SESSION, Kind.SPEECH), ("出席", "会议")),
-    ((Kind.MOTION, Kind.SUGGESTION, Kind.KEY_SUGGESTION), ("议案", "建议", "出席")),
-    ((Kind.TRAINING, Kind.STUDY_NOTE), ("培训", "学习")),
-    ((Kind.LECTURE,), ("宣传", "学习")),
+BELONGS: tuple[tuple[tuple[DutyKind, ...], tuple[str, ...]], ...] = (
+    ((DutyKind.SESSION, DutyKind.COMMITTEE_SESSION, DutyKind.SPEECH), ("出席", "会议")),
+    ((DutyKind.MOTION, DutyKind.SUGGESTION, DutyKind.KEY_SUGGESTION), ("议案", "建议", "出席")),
+    ((DutyKind.TRAINING, DutyKind.STUDY_NOTE), ("培训", "学习")),
+    ((DutyKind.LECTURE,), ("宣传", "学习")),
     (
         (
-            Kind.INSPECTION, Kind.RESEARCH, Kind.LAW_CHECK, Kind.FORUM, Kind.GROUP_ACTIVITY, Kind.THEMED_ACTIVITY,
-            Kind.SUGGESTION_FOLLOW_UP, Kind.FORUM_SPEECH, Kind.WRITTEN_SPEECH,
+            DutyKind.INSPECTION,
+            DutyKind.RESEARCH,
+            DutyKind.LAW_CHECK,
+            DutyKind.FORUM,
+            DutyKind.GROUP_ACTIVITY,
+            DutyKind.THEMED_ACTIVITY,
+            DutyKind.SUGGESTION_FOLLOW_UP,
+            DutyKind.FORUM_SPEECH,
+            DutyKind.WRITTEN_SPEECH,
         ),
         ("视察", "闭会", "活动"),
     ),
-    ((Kind.VISIT_VOTERS, Kind.STATION_DUTY, Kind.OPINION_COLLECTED, Kind.REPORT_TO_VOTERS), ("联络站", "联系")),
-    ((Kind.VISIT_NEEDY, Kind.HELP_SCHOOLING, Kind.VOLUNTEERING, Kind.DONATION), ("好事", "公德", "联系")),
-    ((Kind.HONOUR,), ("模范", "勤勉")),
-)  # fmt: skip
+    (
+        (DutyKind.VISIT_VOTERS, DutyKind.STATION_DUTY, DutyKind.OPINION_COLLECTED, DutyKind.REPORT_TO_VOTERS),
+        ("联络站", "联系"),
+    ),
+    (
+        (DutyKind.VISIT_NEEDY, DutyKind.HELP_SCHOOLING, DutyKind.VOLUNTEERING, DutyKind.DONATION),
+        ("好事", "公德", "联系"),
+    ),
+    ((DutyKind.HONOUR,), ("模范", "勤勉")),
+)
 UNITS = {
-    Kind.OPINION_COLLECTED: "条",
-    Kind.SUGGESTION: "件",
-    Kind.KEY_SUGGESTION: "件",
-    Kind.MOTION: "件",
-    Kind.STUDY_NOTE: "篇",
-    Kind.HONOUR: "项",
+    DutyKind.OPINION_COLLECTED: "条",
+    DutyKind.SUGGESTION: "件",
+    DutyKind.KEY_SUGGESTION: "件",
+    DutyKind.MOTION: "件",
+    DutyKind.STUDY_NOTE: "篇",
+    DutyKind.HONOUR: "项",
 }
 # kind → what follows the day, and what stands before the number in a total.
 # Absences and reprimands are not offered, nor is what the record does not say the nature of.
 TOOK_PART = "我参加了{name}（{title}）", "参加{name}"
 DID = "我{name}（{title}）", "{name}"
-WORDS: dict[Kind, tuple[str, str]] = {
+WORDS: dict[DutyKind, tuple[str, str]] = {
     **{kind: TOOK_PART for kinds, _words in BELONGS for kind in kinds},
-    **dict.fromkeys((Kind.LECTURE, Kind.VISIT_VOTERS, Kind.STATION_DUTY, Kind.REPORT_TO_VOTERS), DID),
-    **dict.fromkeys((Kind.OPINION_COLLECTED, Kind.VISIT_NEEDY, Kind.HELP_SCHOOLING, Kind.COMMITTEE_SESSION), DID),
-    Kind.HONOUR: DID,
-    Kind.SESSION: ("我出席了“{title}”", "出席人代会"),
-    Kind.SPEECH: ("我在“{title}”上作了审议发言", "作审议发言"),
-    Kind.FORUM_SPEECH: ("我在“{title}”中发了言", "在活动中发言"),
-    Kind.WRITTEN_SPEECH: ("我提交了书面发言《{title}》", "提交书面发言"),
-    Kind.STUDY_NOTE: ("我写了学习心得《{title}》", "写学习心得"),
-    Kind.MOTION: ("我{jointly}提出了议案《{title}》", "提出或联名提出议案"),
-    Kind.SUGGESTION: ("我{jointly}提出了建议《{title}》", "提出或联名提出建议"),
-    Kind.KEY_SUGGESTION: ("我{jointly}提出的《{title}》被列为重点督办或优秀建议", "有重点督办或优秀建议"),
+    **dict.fromkeys((DutyKind.LECTURE, DutyKind.VISIT_VOTERS, DutyKind.STATION_DUTY, DutyKind.REPORT_TO_VOTERS), DID),
+    **dict.fromkeys(
+        (DutyKind.OPINION_COLLECTED, DutyKind.VISIT_NEEDY, DutyKind.HELP_SCHOOLING, DutyKind.COMMITTEE_SESSION), DID
+    ),
+    DutyKind.HONOUR: DID,
+    DutyKind.SESSION: ("我出席了“{title}”", "出席人代会"),
+    DutyKind.SPEECH: ("我在“{title}”上作了审议发言", "作审议发言"),
+    DutyKind.FORUM_SPEECH: ("我在“{title}”中发了言", "在活动中发言"),
+    DutyKind.WRITTEN_SPEECH: ("我提交了书面发言《{title}》", "提交书面发言"),
+    DutyKind.STUDY_NOTE: ("我写了学习心得《{title}》", "写学习心得"),
+    DutyKind.MOTION: ("我{jointly}提出了议案《{title}》", "提出或联名提出议案"),
+    DutyKind.SUGGESTION: ("我{jointly}提出了建议《{title}》", "提出或联名提出建议"),
+    DutyKind.KEY_SUGGESTION: ("我{jointly}提出的《{title}》被列为重点督办或优秀建议", "有重点督办或优秀建议"),
 }
 
 
@@ -127,20 +142,20 @@ def _sentences(deeds: list[VerifiedRecord], examples: int) -> list[str]:
     count: Counter[str] = Counter()
     for deed in deeds:
         count[deed.kind] += deed.quantity
-    names = {deed.kind: WORDS[Kind(deed.kind)][1].format(name=deed.name) for deed in deeds}
+    names = {deed.kind: WORDS[DutyKind(deed.kind)][1].format(name=deed.name) for deed in deeds}
     figures = "，".join(f"{names[kind]}{number}{_unit(kind)}" for kind, number in count.items())
     return [f"我共{figures}。", *latest]
 
 
 def _sentence(deed: VerifiedRecord) -> str:
     """“2026年5月6日，我走访选民（柳湾村），收集意见5条。”"""
-    said, counted = WORDS[Kind(deed.kind)]
+    said, counted = WORDS[DutyKind(deed.kind)]
     title = deed.title.strip("《》“”。 ")
     if not title or title == deed.name:
         said = f"我{counted}"
     elif (said, counted) == TOOK_PART and deed.name[-2:] in title:  # the title says what it was
         said = "我参加了“{title}”"
-    elif deed.quantity > 1 and deed.kind in {Kind.MOTION, Kind.SUGGESTION}:  # several have no one title
+    elif deed.quantity > 1 and deed.kind in {DutyKind.MOTION, DutyKind.SUGGESTION}:  # several have no one title
         said = said.replace("《{title}》", "（{title}）")
     words = said.format(name=deed.name, title=title, jointly="联名" if deed.part == Part.CO_SIGNER else "")
     number = f"，共{deed.quantity}{_unit(deed.kind)}" if deed.quantity > 1 else ""
@@ -149,4 +164,4 @@ def _sentence(deed: VerifiedRecord) -> str:
 
 
 def _unit(kind: str) -> str:
-    return UNITS.get(Kind(kind), "次")
+    return UNITS.get(DutyKind(kind), "次")

@@ -17,7 +17,7 @@ from evaluation.cycle.report.from_records import VerifiedRecord
 from evaluation.cycle.report.hooks import COUNTED_WORK
 from evaluation.cycle.report.models import DutyReport, PassageRemark, ReportReview
 from evaluation.cycle.report.states import MarkKind, ReportState
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.queries import verified
 
 _WAS_RETURNED = Q(Exists(ReportReview.objects.filter(version__report=OuterRef("pk"), accepted=False)))
@@ -68,7 +68,7 @@ def deeds_of(assessment: Assessment) -> list[VerifiedRecord]:
     with in_chinese():  # the report is Chinese, whoever writes it
         return [
             VerifiedRecord(
-                fact.kind, str(Kind(fact.kind).label), fact.day, fact.title, fact.quantity, fact.part, fact.opinions
+                fact.kind, str(DutyKind(fact.kind).label), fact.day, fact.title, fact.quantity, fact.part, fact.opinions
             )
             for fact in COUNTED_WORK.answer(congress, verified(congress, first, today, list(own)))
         ]

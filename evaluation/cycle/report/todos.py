@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind
+from evaluation.base.core.todos import TodoKind
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import Participation, PlanState, Stage
 from evaluation.cycle.plan.steps import asks_for
@@ -13,24 +13,28 @@ from evaluation.cycle.plan.todos import about_deputies, ask_deputy, ask_reviewer
 from evaluation.cycle.report.queries import owing_revision
 from evaluation.cycle.report.states import DRAFT_TODO, REVISE_TODO, ReportState
 
-DRAFT = Kind(
+DRAFT = TodoKind(
     DRAFT_TODO,
     _("Write and submit your duty report"),
     "write_report",
     ("report.submit_report",),
     to_record=_("Record the duty report"),
 )
-REVISE = Kind(
+REVISE = TodoKind(
     REVISE_TODO,
     _("Revise your duty report using the comments and resubmit it"),
     "write_report",
     ("report.submit_report",),
     to_record=_("Record the revised duty report"),
 )
-REVIEW = Kind(
+REVIEW = TodoKind(
     "report.review", _("Review the duty report"), "review_report", ("report.accept_report", "report.return_report")
 )
-_BY_STATE: dict[str, Kind] = {ReportState.DRAFTING: DRAFT, ReportState.RETURNED: REVISE, ReportState.SUBMITTED: REVIEW}
+_BY_STATE: dict[str, TodoKind] = {
+    ReportState.DRAFTING: DRAFT,
+    ReportState.RETURNED: REVISE,
+    ReportState.SUBMITTED: REVIEW,
+}
 KINDS = tuple(_BY_STATE.values())
 
 

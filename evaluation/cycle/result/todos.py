@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.calendar import last_day_as_told
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind
+from evaluation.base.core.todos import TodoKind
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.opinion.queries import read_by
@@ -24,36 +24,38 @@ from evaluation.cycle.result.models import TO_BE_READ, Result, VoterRemark
 from evaluation.cycle.result.queries import CORRECTION_OWED, fed_back_on, objection_due, time_to_object_from
 from evaluation.cycle.result.states import ResultState
 
-GIVE_RESULT = Kind("outcome.feed_back", _("Give the deputy the result in private"), "result", ("result.feed_back",))
-ACKNOWLEDGE = Kind(
+GIVE_RESULT = TodoKind("outcome.feed_back", _("Give the deputy the result in private"), "result", ("result.feed_back",))
+ACKNOWLEDGE = TodoKind(
     "outcome.acknowledge",
     _("Acknowledge or object to the result"),
     "result",
     ("result.acknowledge_result", "result.raise_objection"),
     to_record=_("Record their acknowledgement of the result, or their objection"),
 )
-TELL_AGAIN = Kind(
+TELL_AGAIN = TodoKind(
     "outcome.tell_again",
     _("Give the deputy the corrected result"),
     "telling_sheet",
     ("result.give_corrected_result", "result.waive_corrected_result"),
 )
-ANSWER = Kind("outcome.answer", _("Answer objection"), "result", ("result.answer_objection",))
-ACKNOWLEDGE_REPLY = Kind(
+ANSWER = TodoKind("outcome.answer", _("Answer objection"), "result", ("result.answer_objection",))
+ACKNOWLEDGE_REPLY = TodoKind(
     "outcome.acknowledge_reply",
     _("Acknowledge the reply to the objection"),
     "result",
     ("result.acknowledge_result",),
     to_record=_("Record their acknowledgement of the reply"),
 )
-READ_REMARKS = Kind(
+READ_REMARKS = TodoKind(
     "outcome.read_remarks", _("Read the ballot comments and choose which to share"), "result", ("result.sort_remarks",)
 )
-HAND_OVER_FURTHER = Kind(
+HAND_OVER_FURTHER = TodoKind(
     "outcome.hand_over_further", _("Hand over a further feedback letter"), "telling_sheet", ("result.hand_over_letter",)
 )
 # last, because the list of what was done names an action after its last kind
-HAND_OVER = Kind("outcome.hand_over", _("Hand over the feedback letter"), "telling_sheet", ("result.hand_over_letter",))
+HAND_OVER = TodoKind(
+    "outcome.hand_over", _("Hand over the feedback letter"), "telling_sheet", ("result.hand_over_letter",)
+)
 
 
 @about_deputies("result")

@@ -45,7 +45,7 @@ from evaluation.cycle.review.errors import (
 from evaluation.cycle.review.models import RecordedStep
 from evaluation.cycle.review.queries import meeting_days
 from evaluation.cycle.review.ratings import Ratings, ratings_of
-from evaluation.cycle.review.states import WITH_TEXT, Step
+from evaluation.cycle.review.states import WITH_TEXT, ReviewStep
 from evaluation.cycle.review.transitions import RECORD_STEP, REMOVE_STEP
 
 LONGEST_TEXT, LONGEST_PEOPLE, LONGEST_TITLE = 20_000, 200, 120
@@ -90,14 +90,14 @@ def record_step(
 
     Raises NotRecorded, DayTooEarly, NothingToRateAgain, TextTooLong, and what closing a collection does.
     """
-    step, text = Step(step), clean_text(text, LONGEST_TEXT)
+    step, text = ReviewStep(step), clean_text(text, LONGEST_TEXT)
     check_event_day(
         day, _first_day(assessment.plan), gettext("Nothing of this review lies before that day."), ahead=NotRecorded
     )
     if step in WITH_TEXT and not text:
         raise TextMissing
     _check_turn(assessment, step, day)
-    if step == Step.OPINIONS and not_closed(assessments().filter(pk=assessment.pk)).exists():
+    if step == ReviewStep.OPINIONS and not_closed(assessments().filter(pk=assessment.pk)).exists():
         close_collection(assessment=assessment, by=_closing_on(day, assessment, by))
     entry = {"day": day, "people": clean_text(people, LONGEST_PEOPLE), "text": text, "by": by}
     recorded, is_new = RecordedStep.objects.update_or_create(assessment=assessment, step=step, defaults=entry)
@@ -114,7 +114,7 @@ def remove_step(*, recorded: RecordedStep, reason: str, by: Membership) -> Logge
     logged: Facts = {"step": recorded.step, "day": recorded.day.isoformat(), "reason": why}
     recorded.delete()
     is_closed = not not_closed(assessments().filter(pk=assessment.pk)).exists()
-    if recorded.step == Step.OPINIONS and is_closed and allowed(by, REOPEN, assessment):
+    if recorded.step == ReviewStep.OPINIONS and is_closed and allowed(by, REOPEN, assessment):
         reopen_collection(assessment=assessment, reason=why, by=by)
     return Logged(None, logged, assessment)
 
@@ -135,13 +135,13 @@ def _first_day(plan: Plan) -> date:
     return min([date(plan.year, 1, 1), *scheduled, *map(timezone.localdate, made)])
 
 
-def _check_turn(assessment: Assessment, step: Step, day: date) -> None:
-    if step not in {Step.LETTER, Step.WAIVER}:
+def _check_turn(assessment: Assessment, step: ReviewStep, day: date) -> None:
+    if step not in {ReviewStep.LETTER, ReviewStep.WAIVER}:
         return
     if told_result(assessment) is None or day < meeting_days([assessment]).get(assessment.pk, day):
         raise BeforeTheResult
     ratings = ratings_of([assessment])[0]
-    if step == Step.WAIVER and not (ratings.may_repeat or ratings.awaits_another):
+    if step == ReviewStep.WAIVER and not (ratings.may_repeat or ratings.awaits_another):
         raise NothingToRateAgain
 
 
@@ -166,7 +166,7 @@ def rate_again(
         raise NothingToRateAgain
     if any(day <= held for held in meeting_days([ratings.last for ratings in failed]).values()):
         raise NotAfterLastRating
-    RecordedStep.objects.filter(assessment__in=chosen, step=Step.WAIVER).delete()
+    RecordedStep.objects.filter(assessment__in=chosen, step=ReviewStep.WAIVER).delete()
     return set_up_further_rating(
         chosen, last=failed[0].last, title=_title(plan, failed), starts_at=starts_at, place=place, by=by, **details
     )

@@ -8,12 +8,12 @@ from evaluation.cycle.plan.papers.registry import Entry, Offer, deputy_papers, p
 from evaluation.cycle.plan.queries import taking_part
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.review.papers import investigation_report, rating_rounds
-from evaluation.cycle.review.states import Step
+from evaluation.cycle.review.states import ReviewStep
 
 
 @deputy_papers.register(order=5, stage=Stage.INVESTIGATION, kinds={"investigation_report"})
 def investigation(assessment: Assessment) -> Iterator[Offer]:
-    for recorded in assessment.review_steps.filter(step=Step.INVESTIGATION):
+    for recorded in assessment.review_steps.filter(step=ReviewStep.INVESTIGATION):
         yield Offer("investigation_report", partial(investigation_report, recorded))
 
 

@@ -14,12 +14,12 @@ from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.review.models import RecordedStep
-from evaluation.cycle.review.states import Step
+from evaluation.cycle.review.states import ReviewStep
 
 
 def doubts_about_rating_again(subjects: Sequence[Assessment], day: date) -> Iterator[str]:
     """`subjects`: of one review, at least one."""
-    letters = RecordedStep.objects.filter(assessment__in=subjects, step=Step.LETTER)
+    letters = RecordedStep.objects.filter(assessment__in=subjects, step=ReviewStep.LETTER)
     if names := _without(subjects, set(letters.values_list("assessment", flat=True))):
         yield _("No delivery of the review's letter is on record for %s. Rate again all the same.") % names
     listed = Item.objects.filter(assessment__in=subjects).values_list("assessment", flat=True)

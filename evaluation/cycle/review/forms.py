@@ -20,7 +20,7 @@ from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.result.raised.doubts import doubts_about_unread
 from evaluation.cycle.review.actions import LONGEST_PEOPLE, LONGEST_TEXT, LONGEST_TITLE
 from evaluation.cycle.review.doubts import doubts_about_delivery, doubts_about_rating_again
-from evaluation.cycle.review.states import WITH_TEXT, Step
+from evaluation.cycle.review.states import WITH_TEXT, ReviewStep
 
 
 class StartForm(forms.Form):
@@ -71,21 +71,21 @@ class StepForm(forms.Form):
         self,
         data: Any = None,
         *,
-        step: Step,
+        step: ReviewStep,
         others: int = 0,
         initial: Any = None,
         delivered: Sequence[Assessment] = (),
     ) -> None:
         super().__init__(data, prefix=step.value, initial=initial)
         self.delivered = delivered
-        self._doubts = doubts_about_unread if step == Step.OPINIONS else doubts_about_delivery
+        self._doubts = doubts_about_unread if step == ReviewStep.OPINIONS else doubts_about_delivery
         self.fields["for_all"].label = gettext("Record the same for the others that wait (%d)") % others
-        if step == Step.INVESTIGATION:
+        if step == ReviewStep.INVESTIGATION:
             self.fields["text"].label = _("Text of the report")
             self.fields["text"].help_text = _("Paste it, or enter its gist and upload the file as the final version.")
             self.fields["text"].widget.attrs["rows"] = 10
         has = {
-            "people": step == Step.INVESTIGATION,
+            "people": step == ReviewStep.INVESTIGATION,
             "text": step in WITH_TEXT,
             "for_all": step not in WITH_TEXT and others,
         }

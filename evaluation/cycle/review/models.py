@@ -2,14 +2,14 @@ from django.db import models
 
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.review.states import Step
+from evaluation.cycle.review.states import ReviewStep
 
 
 class RecordedStep(models.Model):
     """A completed step of a review (工作评议) for one subject. Read these rows through `queries.visible_to`."""
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="review_steps", db_index=False)
-    step = models.CharField(max_length=14, choices=Step)
+    step = models.CharField(max_length=14, choices=ReviewStep)
     day = models.DateField()
     people = models.CharField(max_length=200, blank=True)  # who investigated
     text = models.TextField(blank=True)  # the investigation's report, or why there is no further rating

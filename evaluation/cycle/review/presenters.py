@@ -32,7 +32,7 @@ from evaluation.cycle.review.lead_times import LeadTime, lead_times
 from evaluation.cycle.review.models import RecordedStep
 from evaluation.cycle.review.queries import OVERSEERS, meeting_days, subjects_visible_to, visible_to
 from evaluation.cycle.review.ratings import Ratings, ratings_of
-from evaluation.cycle.review.states import Step
+from evaluation.cycle.review.states import ReviewStep
 from evaluation.cycle.review.todos import RATE_AGAIN
 from evaluation.cycle.review.transitions import RECORD_STEP
 
@@ -77,7 +77,7 @@ def _standing(ratings: Ratings) -> tuple[str, str]:
     if ratings.has_passed:
         return "ok", _("Passed")
     if ratings.is_waived:
-        return "later", str(Step.WAIVER.label)
+        return "later", str(ReviewStep.WAIVER.label)
     return ("later", _("Not rated yet")) if ratings.has_passed is None else ("late", _("Not passed"))
 
 
@@ -157,14 +157,14 @@ class SubjectPage(ReviewPage):
         return stages_on_paper(self.plan)
 
     @cached_property
-    def steps(self) -> list[Step]:
+    def steps(self) -> list[ReviewStep]:
         """Those that the reader may record or correct now."""
         if not allowed(self.reader, RECORD_STEP, self.assessment):
             return []
         ratings = self.ratings[0]
         closes = ratings.may_repeat or ratings.awaits_another
-        later = {Step.LETTER: self.has_results, Step.WAIVER: closes}
-        return [step for step in Step if later.get(step, True)]
+        later = {ReviewStep.LETTER: self.has_results, ReviewStep.WAIVER: closes}
+        return [step for step in ReviewStep if later.get(step, True)]
 
     @property
     def rectifies(self) -> bool:
@@ -176,7 +176,7 @@ class SubjectPage(ReviewPage):
 
     @property
     def takes_opinions(self) -> bool:
-        return Step.OPINIONS not in self.recorded and closing_of(self.assessment) is None
+        return ReviewStep.OPINIONS not in self.recorded and closing_of(self.assessment) is None
 
     @property
     def has_waiting_opinions(self) -> bool:
@@ -185,7 +185,7 @@ class SubjectPage(ReviewPage):
     @property
     def opinions(self) -> list[tuple[str, int]]:
         """The summary without its sources: for whoever collects, and for the unit once it was passed on."""
-        is_passed_on = Step.OPINIONS in self.recorded and self.subject.is_reader(self.reader)
+        is_passed_on = ReviewStep.OPINIONS in self.recorded and self.subject.is_reader(self.reader)
         return summary(self.assessment) if self.collects or is_passed_on else []
 
     @cached_property
@@ -205,7 +205,7 @@ class SubjectPage(ReviewPage):
         meeting_on = self.days.get(self.assessment.pk) or (planned[0] if planned else None)
         if preset is None or meeting_on is None or not hasattr(self.assessment, "report"):
             return []
-        report, sent = self.assessment.report, self.recorded.get(Step.CIRCULATION)
+        report, sent = self.assessment.report, self.recorded.get(ReviewStep.CIRCULATION)
         first = report.versions.filter(submitted=True).aggregate(first=Min("saved_at"))["first"]
         done: dict[str, date | None] = {
             Stage.DRAFTING: timezone.localdate(first) if first else None,

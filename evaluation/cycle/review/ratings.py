@@ -9,7 +9,7 @@ from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Participation, PlanState
 from evaluation.cycle.result.grading.poor_results import is_poor_result, told_result
-from evaluation.cycle.review.states import Step
+from evaluation.cycle.review.states import ReviewStep
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +35,7 @@ class Ratings:
 
     @property
     def is_waived(self) -> bool:
-        return Step.WAIVER in self.recorded
+        return ReviewStep.WAIVER in self.recorded
 
     @property
     def may_repeat(self) -> bool:

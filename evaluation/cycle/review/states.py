@@ -2,7 +2,7 @@ from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _
 
 
-class Step(TextChoices):
+class ReviewStep(TextChoices):
     """What the office does about one subject outside the product, and records here with its day."""
 
     INVESTIGATION = "investigation", _("Investigation report")
@@ -12,4 +12,4 @@ class Step(TextChoices):
     WAIVER = "waiver", _("Closed without another rating")
 
 
-WITH_TEXT = (Step.INVESTIGATION, Step.WAIVER)
+WITH_TEXT = (ReviewStep.INVESTIGATION, ReviewStep.WAIVER)

@@ -6,7 +6,7 @@ from django.db.models import prefetch_related_objects
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind
+from evaluation.base.core.todos import TodoKind
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Stage
@@ -15,14 +15,14 @@ from evaluation.cycle.plan.todos import about_deputies, ask_office, ask_reviewer
 from evaluation.cycle.report.states import ReportState
 from evaluation.cycle.result.grading.poor_results import told_result
 from evaluation.cycle.review.ratings import Ratings, ratings_of
-from evaluation.cycle.review.states import Step
+from evaluation.cycle.review.states import ReviewStep
 
 PAGE = "review_subject"
-INVESTIGATE = Kind("review.investigate", _("Investigate, and enter the report"), PAGE, ())
-PASS_ON = Kind("review.pass_on", _("Collect opinions and pass them on"), PAGE, ())
-CIRCULATE = Kind("review.circulate", _("Send the report to the members"), PAGE, ())
-DELIVER = Kind("review.deliver", _("Issue and deliver the review letter"), PAGE, ())
-RATE_AGAIN = Kind("review.rate_again", _("Not passed: set up another rating"), PAGE, ())
+INVESTIGATE = TodoKind("review.investigate", _("Investigate, and enter the report"), PAGE, ())
+PASS_ON = TodoKind("review.pass_on", _("Collect opinions and pass them on"), PAGE, ())
+CIRCULATE = TodoKind("review.circulate", _("Send the report to the members"), PAGE, ())
+DELIVER = TodoKind("review.deliver", _("Issue and deliver the review letter"), PAGE, ())
+RATE_AGAIN = TodoKind("review.rate_again", _("Not passed: set up another rating"), PAGE, ())
 
 
 @about_deputies("report", "result")
@@ -39,16 +39,16 @@ def review_todos(assessments: Sequence[Assessment]) -> Iterator[Todo]:
             yield ask_office(RATE_AGAIN, about, last_day(about, Stage.RATING_AGAIN) if is_second else None)
 
 
-def _due(about: Assessment) -> Iterator[tuple[Step, Kind, Stage]]:
+def _due(about: Assessment) -> Iterator[tuple[ReviewStep, TodoKind, Stage]]:
     """Once the vote is over, nobody is chased for what comes before it."""
     if told_result(about):
-        yield Step.LETTER, DELIVER, Stage.FEEDBACK
+        yield ReviewStep.LETTER, DELIVER, Stage.FEEDBACK
     if hasattr(about, "result"):
         return
-    yield Step.INVESTIGATION, INVESTIGATE, Stage.INVESTIGATION
-    yield Step.OPINIONS, PASS_ON, Stage.OPINIONS
+    yield ReviewStep.INVESTIGATION, INVESTIGATE, Stage.INVESTIGATION
+    yield ReviewStep.OPINIONS, PASS_ON, Stage.OPINIONS
     if Stage.REVIEW in about.plan.on_paper or (hasattr(about, "report") and about.report.state == ReportState.ACCEPTED):
-        yield Step.CIRCULATION, CIRCULATE, Stage.CIRCULATION
+        yield ReviewStep.CIRCULATION, CIRCULATE, Stage.CIRCULATION
 
 
 def has_rectified(ratings: Ratings) -> bool:

@@ -32,10 +32,14 @@ from evaluation.cycle.review import actions, todos
 from evaluation.cycle.review.forms import AgainForm, StartForm, StepForm
 from evaluation.cycle.review.presenters import ReviewPage, SubjectPage
 from evaluation.cycle.review.queries import OVERSEERS, reviews_visible_to, subjects_visible_to
-from evaluation.cycle.review.states import Step
+from evaluation.cycle.review.states import ReviewStep
 from evaluation.cycle.review.transitions import RECORD_STEP
 
-ASKED_AS = {Step.OPINIONS: todos.PASS_ON, Step.CIRCULATION: todos.CIRCULATE, Step.LETTER: todos.DELIVER}
+ASKED_AS = {
+    ReviewStep.OPINIONS: todos.PASS_ON,
+    ReviewStep.CIRCULATION: todos.CIRCULATE,
+    ReviewStep.LETTER: todos.DELIVER,
+}
 SUBJECT = "review/subject.html"
 
 
@@ -105,7 +109,7 @@ def _subject(request: MemberRequest, code: str) -> SubjectPage:
     return SubjectPage(about, request.membership)
 
 
-def _others(page: SubjectPage, step: Step) -> list[Assessment]:
+def _others(page: SubjectPage, step: ReviewStep) -> list[Assessment]:
     """For whom the reader is asked for the same step."""
     if step not in ASKED_AS:
         return []
@@ -114,7 +118,7 @@ def _others(page: SubjectPage, step: Step) -> list[Assessment]:
 
 
 def _context(request: MemberRequest, page: SubjectPage, **sent: StepForm) -> dict[str, object]:
-    def form_of(step: Step) -> StepForm:
+    def form_of(step: ReviewStep) -> StepForm:
         recorded = page.recorded.get(step)
         typed = {"day": recorded.day, "people": recorded.people, "text": recorded.text} if recorded else {}
         form = StepForm(step=step, others=len(_others(page, step)), initial=typed or {"day": timezone.localdate})
@@ -132,11 +136,11 @@ def review_subject(request: MemberRequest, code: str) -> HttpResponse:
 def record_review_step(request: MemberRequest, code: str) -> HttpResponse:
     page = _subject(request, code)
     RECORD_STEP.permit(request.membership, page.assessment)
-    if request.POST.get("step") not in Step.values:
+    if request.POST.get("step") not in ReviewStep.values:
         return redirect("review_subject", code)
-    step = Step(request.POST["step"])
+    step = ReviewStep(request.POST["step"])
     others = _others(page, step)
-    delivered = [page.assessment, *others] if step in {Step.OPINIONS, Step.LETTER} else []
+    delivered = [page.assessment, *others] if step in {ReviewStep.OPINIONS, ReviewStep.LETTER} else []
     form = StepForm(request.POST, step=step, others=len(others), delivered=delivered)
 
     def record(*, by: Membership, day: date, for_all: bool = False, **words: Any) -> None:

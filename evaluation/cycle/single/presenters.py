@@ -70,7 +70,7 @@ def single_meetings(by: Membership) -> QuerySet[Meeting]:
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class MeetingPageStep:
     key: str
     label: str
     url: str = ""
@@ -86,16 +86,20 @@ class MeetingPage:
         return self.meeting.state == MeetingState.CANCELLED or self.meeting.plan.state == PlanState.CANCELLED
 
     @cached_property
-    def steps(self) -> list[Step]:
+    def steps(self) -> list[MeetingPageStep]:
         code = self.meeting.code
-        tally = [Step(TALLY, _("After the meeting, enter the totals"), reverse("record_tally", args=[code]))]
+        tally = [MeetingPageStep(TALLY, _("After the meeting, enter the totals"), reverse("record_tally", args=[code]))]
         phones = [
-            Step(HALL, _("Set up the hall network"), reverse("set_hall_address", args=[code])),
-            Step(SLIPS, _("Print the slips")),
-            Step(RUN, _("Hold the meeting"), reverse("run_sheet", args=[code])),
+            MeetingPageStep(HALL, _("Set up the hall network"), reverse("set_hall_address", args=[code])),
+            MeetingPageStep(SLIPS, _("Print the slips")),
+            MeetingPageStep(RUN, _("Hold the meeting"), reverse("run_sheet", args=[code])),
         ]
         between = tally if self.on_paper and not self._votes_here else phones
-        return [Step(PACK, _("Print the meeting pack")), *between, Step(RESULTS, _("Result sheet and minutes"))]
+        return [
+            MeetingPageStep(PACK, _("Print the meeting pack")),
+            *between,
+            MeetingPageStep(RESULTS, _("Result sheet and minutes")),
+        ]
 
     @property
     def _votes_here(self) -> bool:
@@ -103,7 +107,7 @@ class MeetingPage:
         return not gives_way(poll_of(self.meeting))
 
     @cached_property
-    def next(self) -> Step:
+    def next(self) -> MeetingPageStep:
         """Nobody tells the system that paper was printed, so on paper the clock decides."""
         meeting, steps = self.meeting, {step.key: step for step in self.steps}
         if meeting.state == MeetingState.CLOSED:

@@ -6,13 +6,13 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind, Subject, Who
+from evaluation.base.core.todos import Subject, TodoKind, Who
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection
 from evaluation.outcomes.appraisal.transitions import FINALISE, REPLY
 
-ANSWER = Kind(REPLY.name, _("Reply to an objection to the appraisal"), "appraisal_objection", (REPLY.name,))
-_FINALISE = Kind(FINALISE.name, _("Finalise appraisal"), "appraisal", (FINALISE.name,))
+ANSWER = TodoKind(REPLY.name, _("Reply to an objection to the appraisal"), "appraisal_objection", (REPLY.name,))
+_FINALISE = TodoKind(FINALISE.name, _("Finalise appraisal"), "appraisal", (FINALISE.name,))
 
 
 def objection_todos(objections: Sequence[AppraisalObjection]) -> list[Todo]:

@@ -33,8 +33,8 @@ from evaluation.work.station.models import Station, StationYear
 from evaluation.work.station.ratings.reception_days import reception_days
 from evaluation.work.suggestion.figures.yearly import Figures
 from evaluation.work.suggestion.models import Suggestion
-from evaluation.work.suggestion.states import Kind
 from evaluation.work.suggestion.states import State as Suggested
+from evaluation.work.suggestion.states import SuggestionKind
 
 YEARS = 5  # years to compare
 
@@ -140,7 +140,7 @@ def _years(congress: Congress, year: int) -> Iterator[Part]:
     duty = DutyYear.objects.filter(congress=congress, year__in=last, invited__gt=0).order_by("year")
     if len(rows := [(str(one), done, of) for one, done, of in _sums(duty, "year")]) > 1:
         yield _shares(_("Attendance by year"), rows)
-    accepted = Suggestion.objects.filter(term__congress=congress, kind=Kind.SUGGESTION).exclude(
+    accepted = Suggestion.objects.filter(term__congress=congress, kind=SuggestionKind.SUGGESTION).exclude(
         state=Suggested.WITHDRAWN
     )
     made = accepted.annotate(year=ExtractYear("accepted_on")).order_by("year")

@@ -21,7 +21,7 @@ from evaluation.work.duty.models import DutyYear
 from evaluation.work.duty.queries import SUMS_OF_YEARS
 from evaluation.work.station.models import Station, StationYear
 from evaluation.work.suggestion.models import Suggestion
-from evaluation.work.suggestion.states import Kind, State
+from evaluation.work.suggestion.states import State, SuggestionKind
 
 # The first class with a word that the roster's entry holds; the last takes the rest.
 ETHNIC_CLASSES = {"汉族": ("汉",), "少数民族": ("族",), "其他": ()}
@@ -60,7 +60,9 @@ def _parts(congresses: Sequence[Congress], year: int) -> Iterator[Part]:
     ethnicity, education = _classed(made_of.ethnicity, ETHNIC_CLASSES), _classed(made_of.education, EDUCATION_CLASSES)
     yield from parts_of(replace(made_of, group=Counter(), township=Counter(), ethnicity=ethnicity, education=education))
     yield from _attendance(congresses, year)
-    accepted = Suggestion.objects.filter(term__congress__in=keys, kind=Kind.SUGGESTION, accepted_on__year=year)
+    accepted = Suggestion.objects.filter(
+        term__congress__in=keys, kind=SuggestionKind.SUGGESTION, accepted_on__year=year
+    )
     stations = Station.objects.filter(congress__in=keys)
     concerns = StationYear.objects.filter(station__congress__in=keys, year=year)
     for title, sums in (

@@ -62,7 +62,7 @@ from evaluation.outcomes.points.rules import CO_SIGNER, LEAD, OPENING, TOTALS_AL
 from evaluation.outcomes.points.schemes import line_for
 from evaluation.outcomes.points.transitions import IMPORT_LEDGER
 from evaluation.work.duty.forms import READERS_OF_RECORDS
-from evaluation.work.duty.kinds import OPENING_ITEM, Kind
+from evaluation.work.duty.kinds import OPENING_ITEM, DutyKind
 from evaluation.work.duty.models import Record as DutyRecord
 from evaluation.work.duty.records.mandates import MandatesByName, span_of
 from evaluation.work.duty.states import Origin, Reason, RecordState
@@ -504,7 +504,7 @@ class BalancesImporter(LedgerImporter):
         return LedgerRow(
             mandate.pk,
             (ends if until else begins).isoformat(),
-            Kind.OTHER.value,
+            DutyKind.OTHER.value,
             OPENING_ITEM,
             ALL_SO_FAR if until else "",
             str(record.values["points"]),

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 
 from evaluation.outcomes.points.rules import CO_SIGNER, LEAD, ON_LEAVE, SIGNING_ROLES, Heading, Line, Table
-from evaluation.work.duty.kinds import SIGNED, Kind
+from evaluation.work.duty.kinds import SIGNED, DutyKind
 
-KINDS = frozenset(Kind.values)
+KINDS = frozenset(DutyKind.values)
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,5 +54,8 @@ def _records_for(line: Line) -> Iterator[tuple[str, str]]:
 
 def roles_by_hand(line: Line) -> list[str]:
     """The roles with points of their own that no duty record names, such as the level of an honour."""
-    automatic = {*(SIGNING_ROLES if {*SIGNED} & {*line.counts} else ()), *([ON_LEAVE] * (Kind.SESSION in line.counts))}
+    automatic = {
+        *(SIGNING_ROLES if {*SIGNED} & {*line.counts} else ()),
+        *([ON_LEAVE] * (DutyKind.SESSION in line.counts)),
+    }
     return [role for role in line.by_role if role not in automatic]

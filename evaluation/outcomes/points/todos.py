@@ -7,15 +7,15 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind, Subject, Who
+from evaluation.base.core.todos import Subject, TodoKind, Who
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.points.models import Quarter, SourceChoice
 from evaluation.outcomes.points.presenters.quarters import title_of
 from evaluation.outcomes.points.states import QuarterState
 from evaluation.outcomes.points.wording import months_between
 
-PUBLISH = Kind("points.publish_quarter", _("Publish points"), "quarter", ("points.publish_quarter",))
-CHOOSE = Kind("points.choose_sources", _("Ledger or records"), "points_sources", ("points.choose_sources",))
+PUBLISH = TodoKind("points.publish_quarter", _("Publish points"), "quarter", ("points.publish_quarter",))
+CHOOSE = TodoKind("points.choose_sources", _("Ledger or records"), "points_sources", ("points.choose_sources",))
 
 
 def quarter_todos(quarters: Sequence[Quarter]) -> list[Todo]:

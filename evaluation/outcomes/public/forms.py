@@ -17,7 +17,7 @@ from evaluation.base.roster.office import signature_of
 from evaluation.outcomes.public.models import Article, Profile
 from evaluation.outcomes.public.obligations import REPORTS
 from evaluation.outcomes.public.preview import Preview
-from evaluation.outcomes.public.states import Kind, Part
+from evaluation.outcomes.public.states import ArticleKind, Part
 
 
 class PartsForm(forms.Form):
@@ -27,7 +27,9 @@ class PartsForm(forms.Form):
 
 
 class ArticleForm(forms.Form):
-    kind = forms.ChoiceField(label=_("Kind"), choices=Kind.choices, widget=forms.RadioSelect, initial=Kind.NEWS)
+    kind = forms.ChoiceField(
+        label=_("Kind"), choices=ArticleKind.choices, widget=forms.RadioSelect, initial=ArticleKind.NEWS
+    )
     title = forms.CharField(label=_("Title"), max_length=120)
     column = forms.CharField(
         label=_("News column"),

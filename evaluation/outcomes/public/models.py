@@ -4,7 +4,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.base.core.codes import CodeField
 from evaluation.base.core.free_text.personal_details import masked
 from evaluation.base.roster.models import Congress, Deputy, Membership
-from evaluation.outcomes.public.states import Kind
+from evaluation.outcomes.public.states import ArticleKind
 from evaluation.work.suggestion.models import Suggestion
 
 
@@ -48,7 +48,7 @@ class Article(models.Model):
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="articles")
-    kind = models.CharField(_("Kind"), max_length=8, choices=Kind, default=Kind.NEWS)
+    kind = models.CharField(_("Kind"), max_length=8, choices=ArticleKind, default=ArticleKind.NEWS)
     title = models.CharField(_("Title"), max_length=120)
     column = models.CharField(max_length=20, blank=True, default="", db_default="")  # 栏目, named by the office
     index_number = models.CharField(_("Index number"), max_length=40, blank=True)  # 索引号

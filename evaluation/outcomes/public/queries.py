@@ -21,7 +21,7 @@ from evaluation.cycle.result.queries import public_results
 from evaluation.outcomes.points.ledger.sources import counted_of, noting_ledgers
 from evaluation.outcomes.public.models import Article, Picture, Site
 from evaluation.outcomes.public.states import Part
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.queries import verified
 from evaluation.work.duty.states import ActivityState
 from evaluation.work.station.models import Reception
@@ -29,7 +29,7 @@ from evaluation.work.station.queries import staffed
 from evaluation.work.suggestion.models import Reply, Suggestion
 from evaluation.work.suggestion.queries import PUBLIC, listed
 
-NO_DEED = {Kind.SESSION_LEAVE, Kind.LEAVE, Kind.LATE, Kind.ABSENT, Kind.BREACH}
+NO_DEED = {DutyKind.SESSION_LEAVE, DutyKind.LEAVE, DutyKind.LATE, DutyKind.ABSENT, DutyKind.BREACH}
 
 
 def site_of(code: str, *parts: str) -> Site:
@@ -74,7 +74,7 @@ def deeds_of(mandate: Mandate, congress: Congress, year: int) -> dict[str, int]:
     facts = verified(congress, date(year, 1, 1), date(year, 12, 31), of_any_term)
     for fact in counted_of(mandate, congress, facts):
         if fact.kind not in NO_DEED:
-            label = str(Kind(fact.kind).label)
+            label = str(DutyKind(fact.kind).label)
             found[label] = found.get(label, 0) + fact.quantity
     return found
 

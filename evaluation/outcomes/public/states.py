@@ -24,7 +24,7 @@ class Part(TextChoices):
 OF_TERM = (Part.ATTENDED, Part.PROPOSED, Part.HONOURS)  # the columns of the public duty file
 
 
-class Kind(TextChoices):
+class ArticleKind(TextChoices):
     NEWS = "news", _("News")
     NOTICE = "notice", _("Notice")
     REPORT = "report", _("Annual report")

@@ -14,7 +14,7 @@ from evaluation.outcomes.appraisal.models import DeputyAppraisal, YearOutcome
 from evaluation.outcomes.appraisal.states import AppraisalState
 from evaluation.outcomes.succession.grounds import ABSENT, APPRAISAL, POOR_RESULT, POOR_YEARS, Ground, Grounds
 from evaluation.outcomes.succession.models import ExitCase
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.models import Attendance
 from evaluation.work.duty.states import ActivityState, Answer, Presence
 
@@ -86,7 +86,7 @@ def _absences(mandates: QuerySet[Mandate]) -> Iterator[Sign]:
         mandate__in=mandates.filter(level=F("term__congress__level")),
         invited=True,
         presence=Presence.ABSENT,
-        activity__kind=Kind.SESSION,
+        activity__kind=DutyKind.SESSION,
         activity__state=ActivityState.HELD,
     ).exclude(answer__in=(Answer.EXCUSED, Answer.LEAVE_ASKED))
     sessions = defaultdict(list)

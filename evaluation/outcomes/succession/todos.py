@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
 from evaluation.base.core.signals import event_logged
-from evaluation.base.core.todos import Kind, Subject, Who
+from evaluation.base.core.todos import Subject, TodoKind, Who
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.appraisal.models import Appraisal
@@ -29,10 +29,10 @@ STEPS = (
     transitions.CLOSE,
     transitions.END_BY_LAW,
 )
-LOOK = Kind(
+LOOK = TodoKind(
     "succession.look", _("See who needs a talk after the appraisal"), "appraisal_flags", (transitions.OPEN_CASE.name,)
 )
-GO_ON = Kind(
+GO_ON = TodoKind(
     "succession.go_on", _("Talk or resignation: record the next step"), "exit_case", tuple(step.name for step in STEPS)
 )
 # what changes these to-dos without being about their rows

@@ -12,7 +12,7 @@ from evaluation.base.core.hooks import PROMPTS
 from evaluation.base.core.pages.asks import Ask, Reply
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.models import Activity, Attendance
 from evaluation.work.duty.queries import invitations_of
 from evaluation.work.duty.states import ActivityState, Answer
@@ -65,7 +65,7 @@ def _waiting(now: datetime, *, held: Q, asking: Q, objecting: Q) -> QuerySet[Act
     """Activities that are over, or at which somebody is asking for leave or objecting."""
     invited = Attendance.objects.filter(activity=OuterRef("pk"))
     planned = Q(state=ActivityState.PLANNED) & (Exists(invited.filter(asking)) | Q(ends_at__lt=now))
-    here = Activity.objects.filter(held).exclude(by_name=True, kind=Kind.STATION_DUTY)  # left to the station app
+    here = Activity.objects.filter(held).exclude(by_name=True, kind=DutyKind.STATION_DUTY)  # left to the station app
     found = here.filter(planned | Exists(invited.filter(objecting)))
     return found.only("code", "title", "state", "begins_at", "ends_at")
 

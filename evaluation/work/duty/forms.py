@@ -27,7 +27,7 @@ from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import Role
 from evaluation.base.table_reader.sheets import LARGEST_FILE
 from evaluation.work.duty.attendance.text import ABSENT, PARTLY, PRESENT, Mark
-from evaluation.work.duty.kinds import ACTIVITIES, CLAIMS, WITH_OPINIONS, Kind
+from evaluation.work.duty.kinds import ACTIVITIES, CLAIMS, WITH_OPINIONS, DutyKind
 from evaluation.work.duty.models import Activity, DutyRules
 from evaluation.work.duty.records.mandates import MandatesByName
 from evaluation.work.duty.records.own_lines import claimable_lines
@@ -113,7 +113,7 @@ class RecordForm(forms.Form):
         self.fields["day"].initial = timezone.localdate
         self.fields["title"].help_text = f"{self.fields['title'].help_text} {READERS_OF_RECORDS}"
         if member.role != Role.DEPUTY:  # the office names the deputy and can pick any kind, such as a breach
-            self.fields["kind"] = forms.ChoiceField(label=_("Kind"), choices=[("", "—"), *Kind.choices])
+            self.fields["kind"] = forms.ChoiceField(label=_("Kind"), choices=[("", "—"), *DutyKind.choices])
             self.fields = {"name": forms.CharField(label=_("Deputy"), max_length=60), **self.fields}
             owners = [THE_OFFICE, Owner(gettext("The deputy, on paper or by telephone"))]
             add_recording_fields(self, owners, day=gettext("Day on which it was reported"), required=False)
@@ -262,8 +262,8 @@ CHOICES: dict[str, tuple[Promise | str, Mark]] = {
     "": ("—", Mark()),
     "present": (Presence.PRESENT.label, Mark(PRESENT)),
     "partly": (Presence.PARTLY.label, Mark(PARTLY)),
-    "excused": (Kind.LEAVE.label, Mark(ABSENT, excused=True)),
-    "absent": (Kind.ABSENT.label, Mark(ABSENT, excused=False)),
+    "excused": (DutyKind.LEAVE.label, Mark(ABSENT, excused=True)),
+    "absent": (DutyKind.ABSENT.label, Mark(ABSENT, excused=False)),
 }
 
 

@@ -7,7 +7,7 @@ from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _
 
 
-class Kind(TextChoices):
+class DutyKind(TextChoices):
     # Knowledge of the congress system
     TRAINING = "training", _("Training")
     STUDY_NOTE = "study_note", _("Study note")
@@ -60,60 +60,63 @@ class Part(TextChoices):
 
 # Kinds that the office or a group can plan as activities.
 ACTIVITIES = (
-    Kind.SESSION,
-    Kind.COMMITTEE_SESSION,
-    Kind.TRAINING,
-    Kind.INSPECTION,
-    Kind.RESEARCH,
-    Kind.LAW_CHECK,
-    Kind.GROUP_ACTIVITY,
-    Kind.SUGGESTION_FOLLOW_UP,
-    Kind.FORUM,
-    Kind.STATION_DUTY,
-    Kind.VISIT_VOTERS,
-    Kind.THEMED_ACTIVITY,
-    Kind.VOLUNTEERING,
-    Kind.VISIT_NEEDY,
-    Kind.OTHER,
+    DutyKind.SESSION,
+    DutyKind.COMMITTEE_SESSION,
+    DutyKind.TRAINING,
+    DutyKind.INSPECTION,
+    DutyKind.RESEARCH,
+    DutyKind.LAW_CHECK,
+    DutyKind.GROUP_ACTIVITY,
+    DutyKind.SUGGESTION_FOLLOW_UP,
+    DutyKind.FORUM,
+    DutyKind.STATION_DUTY,
+    DutyKind.VISIT_VOTERS,
+    DutyKind.THEMED_ACTIVITY,
+    DutyKind.VOLUNTEERING,
+    DutyKind.VISIT_NEEDY,
+    DutyKind.OTHER,
 )
 # How an office's files name them. The first that fits holds: a 小组视察 is an inspection.
 ACTIVITY_WORDS = {
-    Kind.COMMITTEE_SESSION: "常委会(?:第.*次)?会议|列席.*(?:常委会|主席团)|主席团会议",
-    Kind.TRAINING: "培训",
-    Kind.LAW_CHECK: "执法检查",
-    Kind.SUGGESTION_FOLLOW_UP: "督办|建议办理",
-    Kind.INSPECTION: "视察",
-    Kind.RESEARCH: "调研",
-    Kind.FORUM: "座谈|听证",
-    Kind.STATION_DUTY: "进站|接待",
-    Kind.VISIT_VOTERS: "走访",
-    Kind.VISIT_NEEDY: "慰问",
-    Kind.VOLUNTEERING: "志愿",
-    Kind.THEMED_ACTIVITY: "主题",
-    Kind.GROUP_ACTIVITY: "小组活动",
-    Kind.SESSION: "人代会|人民代表大会|届(?:人大)?第?.{1,3}次会议",
+    DutyKind.COMMITTEE_SESSION: "常委会(?:第.*次)?会议|列席.*(?:常委会|主席团)|主席团会议",
+    DutyKind.TRAINING: "培训",
+    DutyKind.LAW_CHECK: "执法检查",
+    DutyKind.SUGGESTION_FOLLOW_UP: "督办|建议办理",
+    DutyKind.INSPECTION: "视察",
+    DutyKind.RESEARCH: "调研",
+    DutyKind.FORUM: "座谈|听证",
+    DutyKind.STATION_DUTY: "进站|接待",
+    DutyKind.VISIT_VOTERS: "走访",
+    DutyKind.VISIT_NEEDY: "慰问",
+    DutyKind.VOLUNTEERING: "志愿",
+    DutyKind.THEMED_ACTIVITY: "主题",
+    DutyKind.GROUP_ACTIVITY: "小组活动",
+    DutyKind.SESSION: "人代会|人民代表大会|届(?:人大)?第?.{1,3}次会议",
 }
 # Kinds that deputies enter themselves, because the office would not know about them.
 CLAIMS = (
-    Kind.VISIT_VOTERS,
-    Kind.OPINION_COLLECTED,
-    Kind.STATION_DUTY,
-    Kind.THEMED_ACTIVITY,
-    Kind.REPORT_TO_VOTERS,
-    Kind.VISIT_NEEDY,
-    Kind.HELP_SCHOOLING,
-    Kind.VOLUNTEERING,
-    Kind.DONATION,
-    Kind.RESEARCH,
-    Kind.GROUP_ACTIVITY,
-    Kind.LECTURE,
-    Kind.STUDY_NOTE,
-    Kind.WRITTEN_SPEECH,
-    Kind.FORUM_SPEECH,
-    Kind.HONOUR,
-    Kind.OTHER,
+    DutyKind.VISIT_VOTERS,
+    DutyKind.OPINION_COLLECTED,
+    DutyKind.STATION_DUTY,
+    DutyKind.THEMED_ACTIVITY,
+    DutyKind.REPORT_TO_VOTERS,
+    DutyKind.VISIT_NEEDY,
+    DutyKind.HELP_SCHOOLING,
+    DutyKind.VOLUNTEERING,
+    DutyKind.DONATION,
+    DutyKind.RESEARCH,
+    DutyKind.GROUP_ACTIVITY,
+    DutyKind.LECTURE,
+    DutyKind.STUDY_NOTE,
+    DutyKind.WRITTEN_SPEECH,
+    DutyKind.FORUM_SPEECH,
+    DutyKind.HONOUR,
+    DutyKind.OTHER,
 )
-SIGNED = (Kind.MOTION, Kind.SUGGESTION, Kind.KEY_SUGGESTION)  # their records say who led and who co-signed
-WITH_OPINIONS = (Kind.VISIT_VOTERS, Kind.OPINION_COLLECTED)  # the office, too, enters a number of opinions with these
-REVIEWS = (Kind.SESSION, Kind.COMMITTEE_SESSION)  # speaking at these counts as a deliberation speech (审议发言)
+SIGNED = (DutyKind.MOTION, DutyKind.SUGGESTION, DutyKind.KEY_SUGGESTION)  # their records say who led and who co-signed
+WITH_OPINIONS = (
+    DutyKind.VISIT_VOTERS,
+    DutyKind.OPINION_COLLECTED,
+)  # the office, too, enters a number of opinions with these
+REVIEWS = (DutyKind.SESSION, DutyKind.COMMITTEE_SESSION)  # speaking at these counts as a deliberation speech (审议发言)
 OPENING_ITEM = "opening"  # `Record.item` of an opening balance, which is points and no piece of work

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.codes import CodeField
 from evaluation.base.roster.models import Congress, DeputyGroup, Mandate, Membership
-from evaluation.work.duty.kinds import Kind, Part
+from evaluation.work.duty.kinds import DutyKind, Part
 from evaluation.work.duty.states import ActivityState, Answer, Origin, Presence, Reason, RecordState
 
 
@@ -30,7 +30,7 @@ class Activity(models.Model):
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="activities")
-    kind = models.CharField(_("Kind"), max_length=24, choices=Kind)
+    kind = models.CharField(_("Kind"), max_length=24, choices=DutyKind)
     title = models.CharField(_("Title"), max_length=120)
     place = models.CharField(_("Place"), max_length=120, blank=True)
     begins_at = models.DateTimeField(_("Starts"))
@@ -168,7 +168,7 @@ class Record(models.Model):
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="records")
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="+")  # denormalised for list queries
     month = models.ForeignKey(Month, models.PROTECT, related_name="records")
-    kind = models.CharField(_("What"), max_length=24, choices=Kind)
+    kind = models.CharField(_("What"), max_length=24, choices=DutyKind)
     day = models.DateField(_("Date"))
     quantity = models.PositiveSmallIntegerField(_("Quantity"), default=1)
     part = models.CharField(_("Signing role"), max_length=10, choices=Part, blank=True)

@@ -17,14 +17,14 @@ from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.base.roster.queries.visible import SEES_WHOLE_CONGRESS, of_visible_mandates, reads_personal_data
 from evaluation.base.roster.seats.holding import not_ended, seated
 from evaluation.base.roster.states import Role
-from evaluation.work.duty.kinds import OPENING_ITEM, REVIEWS, WITH_OPINIONS, Kind
+from evaluation.work.duty.kinds import OPENING_ITEM, REVIEWS, WITH_OPINIONS, DutyKind
 from evaluation.work.duty.models import Activity, Attendance, DutyYear, Record
 from evaluation.work.duty.states import THERE, ActivityState, Answer, Origin, Presence, RecordState
 
 # The attendance rows behind every count of invitations: whoever came uninvited counts like one who was invited.
 IN_TOTALS = Q(presence__in=THERE) | Q(invited=True, presence=Presence.ABSENT)
 # Nobody misses anything before the first day of their mandate, or after it has ended.
-ABSENT_WITHOUT_SEAT = Q(kind__in=(Kind.ABSENT, Kind.LEAVE, Kind.SESSION_LEAVE)) & (
+ABSENT_WITHOUT_SEAT = Q(kind__in=(DutyKind.ABSENT, DutyKind.LEAVE, DutyKind.SESSION_LEAVE)) & (
     Q(mandate__started_on__isnull=False, day__lt=F("mandate__started_on"))
     | Q(mandate__ended_on__isnull=False, day__gt=F("mandate__ended_on"))
 )
@@ -97,7 +97,7 @@ def facts_of(records: QuerySet[Record]) -> Iterator[Fact]:
     )
     for pk, mandate, kind, day, title, quantity, part, origin, item, role, amount, checked, source in rows.iterator():
         asked_for_opinions = origin == Origin.SELF or (origin == Origin.OFFICE and kind in WITH_OPINIONS)
-        opinions = quantity if asked_for_opinions and kind != Kind.OPINION_COLLECTED else 0
+        opinions = quantity if asked_for_opinions and kind != DutyKind.OPINION_COLLECTED else 0
         yield Fact(
             f"record:{pk}",
             mandate,
@@ -141,12 +141,12 @@ def kinds_of(kind: str, *, invited: bool, answer: str, presence: str, spoke: boo
     if presence in THERE:
         yield "", kind
     if presence == Presence.PARTLY:
-        yield ":late", Kind.LATE
+        yield ":late", DutyKind.LATE
     if spoke:
-        yield ":speech", Kind.SPEECH if kind in REVIEWS else Kind.FORUM_SPEECH
+        yield ":speech", DutyKind.SPEECH if kind in REVIEWS else DutyKind.FORUM_SPEECH
     if invited and presence == Presence.ABSENT:
-        leave = Kind.SESSION_LEAVE if kind == Kind.SESSION else Kind.LEAVE
-        yield ":absent", leave if answer == Answer.EXCUSED else Kind.ABSENT
+        leave = DutyKind.SESSION_LEAVE if kind == DutyKind.SESSION else DutyKind.LEAVE
+        yield ":absent", leave if answer == Answer.EXCUSED else DutyKind.ABSENT
 
 
 def begun_in(year: int, path: str = "activity__") -> Q:

@@ -14,15 +14,15 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.base.core import todos
 from evaluation.base.core.calendar import working_days_from
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind, Reminders, Subject, Who
+from evaluation.base.core.todos import Reminders, Subject, TodoKind, Who
 from evaluation.base.roster.accounts.lapsing import in_force
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.models import Decision, Month, Record
 from evaluation.work.duty.states import UNDECIDED, RecordState
 
-FIRST = Kind("duty.check_records", _("Check deputies' entries"), "check_records", ("duty.check_record",))
-AGAIN = Kind("duty.recheck_records", _("Recheck deputies' entries"), "check_records", ("duty.verify_record",))
+FIRST = TodoKind("duty.check_records", _("Check deputies' entries"), "check_records", ("duty.check_record",))
+AGAIN = TodoKind("duty.recheck_records", _("Recheck deputies' entries"), "check_records", ("duty.verify_record",))
 WORKING_DAYS = 5  # into the next month: our interpretation of 月初
 REMINDERS = Reminders(before=(1,), after=(2, 5))
 

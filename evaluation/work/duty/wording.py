@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.states import Answer, Presence, RecordState
 
 if TYPE_CHECKING:
@@ -31,7 +31,7 @@ STEPS = {
 def state_of(one: Attendance) -> tuple[str, object]:
     """Return (CSS class, label) for the deputy's presence or, until that is recorded, their reply."""
     if one.presence == Presence.ABSENT:
-        return ("later", Kind.LEAVE.label) if one.answer == Answer.EXCUSED else ("late", Kind.ABSENT.label)
+        return ("later", DutyKind.LEAVE.label) if one.answer == Answer.EXCUSED else ("late", DutyKind.ABSENT.label)
     if one.presence:
         return "done" if one.presence == Presence.PRESENT else "now", Presence(one.presence).label
     marks = {Answer.COMING: "done", Answer.LEAVE_ASKED: "now"}

@@ -21,7 +21,7 @@ from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Congress, Mandate, Membership
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.records import adding as records
 from evaluation.work.library.articles import parse
 from evaluation.work.library.errors import HasReaders, NothingToAdd, NoTitle, TooManyArticles
@@ -140,5 +140,5 @@ def read_text(*, text: Text, by: Membership) -> Logged[Reading]:
         return Logged(text.readings.get(mandate=mandate), None)
     if text.read_by:
         source = f"reading:{reading.pk}"
-        records.record(mandate=mandate, kind=Kind.TRAINING, day=today, title=text.title, source=source)
+        records.record(mandate=mandate, kind=DutyKind.TRAINING, day=today, title=text.title, source=source)
     return Logged(reading, None)

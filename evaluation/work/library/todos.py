@@ -10,12 +10,12 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind, Subject, Who
+from evaluation.base.core.todos import Subject, TodoKind, Who
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.work.library.models import Reading, Text
 
-READ = Kind("library.read", _("Read training material"), "text", ("library.read_text",))
+READ = TodoKind("library.read", _("Read training material"), "text", ("library.read_text",))
 
 
 def text_todos(texts: Sequence[Text]) -> Iterator[Todo]:

@@ -6,13 +6,15 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind, Reminders, Subject, Who
+from evaluation.base.core.todos import Reminders, Subject, TodoKind, Who
 from evaluation.base.roster.states import Role
 from evaluation.work.station.models import Concern
 from evaluation.work.station.queries import RuleBook, due_on
 from evaluation.work.station.states import State
 
-WRITTEN = Kind("station.written", _("A voter has sent you a message"), "concern", ("station.answer", "station.take_up"))
+WRITTEN = TodoKind(
+    "station.written", _("A voter has sent you a message"), "concern", ("station.answer", "station.take_up")
+)
 REMINDERS = Reminders(before=(1,), after=(1, 5))  # our choice, as no regulation sets them
 
 

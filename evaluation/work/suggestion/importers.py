@@ -61,7 +61,7 @@ from evaluation.work.suggestion.queries import RuleBook
 from evaluation.work.suggestion.recording import reply_before_receipt
 from evaluation.work.suggestion.replies import WaitingSuggestions, paper_replies_layout, replies_layout, typed_in
 from evaluation.work.suggestion.series import between_after, sessions_in
-from evaluation.work.suggestion.states import Kind
+from evaluation.work.suggestion.states import SuggestionKind
 from evaluation.work.suggestion.transitions import ANSWER, IMPORT
 
 if TYPE_CHECKING:
@@ -227,7 +227,7 @@ class SuggestionsImporter(ReplacingImporter):
         days = [cast("date | None", row["raised_on"]) or raised_on for row in rows]
         keys = {(row["number"], row["title"], day and day.year) for row, day in zip(rows, days, strict=True)}
         alike = Suggestion.objects.filter(congress=self.by.congress_id, title__in=[row["title"] for row in rows])
-        stored = alike.filter(kind=Kind.SUGGESTION).values_list("series", "number", "title", "made_at__year")
+        stored = alike.filter(kind=SuggestionKind.SUGGESTION).values_list("series", "number", "title", "made_at__year")
         matches = [
             series for series, number, title, year in stored if keys & {(number, title, year), (number, title, None)}
         ]

@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.base.cases.models import Case
 from evaluation.base.core.rule_books import RulesVersion
 from evaluation.base.roster.models import Department, DeputyGroup, Mandate, Membership, Term
-from evaluation.work.suggestion.states import Kind, Satisfaction, State, Supervision
+from evaluation.work.suggestion.states import Satisfaction, State, SuggestionKind, Supervision
 
 # Selects imported replies whose category says that work continues, but which give no date to follow up.
 GOES_ON = Q(promised_on=None, is_done=False, class_words__regex="正在(着手)?解决|(已经|或者)列入(工作)?计划")
@@ -19,7 +19,9 @@ class Suggestion(Case):
     """
 
     term = models.ForeignKey(Term, models.PROTECT, related_name="suggestions")
-    kind = models.CharField(_("Submission type"), max_length=10, choices=Kind, default=Kind.SUGGESTION)
+    kind = models.CharField(
+        _("Submission type"), max_length=10, choices=SuggestionKind, default=SuggestionKind.SUGGESTION
+    )
     delegation = models.ForeignKey(
         DeputyGroup, models.PROTECT, null=True, blank=True, related_name="+", verbose_name=_("On behalf of")
     )

@@ -27,7 +27,7 @@ from evaluation.work.suggestion.papers.suggestions import reminder_key
 from evaluation.work.suggestion.privacy import NOTES, SIGNED_IN_CONFIDENCE, VOTER_READS, neutral_name
 from evaluation.work.suggestion.queries import rules_of, visible_to
 from evaluation.work.suggestion.rules import motion_signers
-from evaluation.work.suggestion.states import ACCEPTED, WITH_THE_DEPARTMENT, Kind, State
+from evaluation.work.suggestion.states import ACCEPTED, WITH_THE_DEPARTMENT, State, SuggestionKind
 from evaluation.work.suggestion.transitions import EDIT, HAND_OVER, MERGE
 from evaluation.work.suggestion.wording import DELIVERED, MARKS, PUBLIC_STEPS, STEPS
 
@@ -269,7 +269,7 @@ class SuggestionPage:
             yield _("Raisers of merged suggestions"), join_words(joined)
         if one.delegation:
             yield _("On behalf of"), one.delegation
-        if self.handlings and one.kind == Kind.MOTION:
+        if self.handlings and one.kind == SuggestionKind.MOTION:
             yield _("Reviewing committee"), join_words(h.department for h in self.handlings)
         elif self.handlings:
             yield _("Lead unit"), join_words(h.department for h in self.handlings if h.leads)
@@ -314,7 +314,13 @@ class SuggestionPage:
         """Progress stages with the current one marked. Empty if the suggestion has left the normal workflow."""
         if self.suggestion.state in {State.LETTER, State.WITHDRAWN, State.CLOSED, State.EXPLAINED, State.MERGED}:
             return []
-        line = OF_MOTIONS if self.suggestion.kind == Kind.MOTION else AFTER_PROMISE if self.is_delivered else LINE
+        line = (
+            OF_MOTIONS
+            if self.suggestion.kind == SuggestionKind.MOTION
+            else AFTER_PROMISE
+            if self.is_delivered
+            else LINE
+        )
         at = next((n for n, (states, _words) in enumerate(line) if self.suggestion.state in states), len(line))
         now = "late" if self.is_late else "now"
         return [

@@ -11,7 +11,7 @@ from evaluation.base.core.free_text import personal_details
 from evaluation.base.core.free_text.marks import Mark, marks_in
 from evaluation.work.suggestion.models import Signer, Suggestion
 from evaluation.work.suggestion.queries import visible_to
-from evaluation.work.suggestion.states import Kind
+from evaluation.work.suggestion.states import SuggestionKind
 from evaluation.work.suggestion.wording import PUBLIC_STEPS
 
 # Steps whose words are read only by the office, the presidium, the signers and the handling units.
@@ -47,7 +47,7 @@ SIGNED_IN_CONFIDENCE = Q(leads=False) & Q(
 
 def neutral_name(suggestion: Suggestion) -> str:
     """In Chinese, like the title for which it stands."""
-    kind = "议案" if suggestion.kind == Kind.MOTION else "建议"
+    kind = "议案" if suggestion.kind == SuggestionKind.MOTION else "建议"
     return f"{suggestion.series}第{suggestion.number}号{kind}" if suggestion.number else f"代表{kind}"
 
 

@@ -16,7 +16,7 @@ from evaluation.work.suggestion.models import GOES_ON, Handling, LocalRules, Rep
 from evaluation.work.suggestion.relations import delegation_leader, department
 from evaluation.work.suggestion.rules import Rules
 from evaluation.work.suggestion.schemes import USUAL, presets, rules_from
-from evaluation.work.suggestion.states import ACCEPTED, FOLLOWING_PROMISE, UNDER_WAY, Kind, State
+from evaluation.work.suggestion.states import ACCEPTED, FOLLOWING_PROMISE, UNDER_WAY, State, SuggestionKind
 
 # Suggestions that people who are not involved can also read.
 PUBLIC = Q(state__in=ACCEPTED, is_confidential=False)
@@ -117,7 +117,7 @@ def open_promises(suggestions: Sequence[Suggestion]) -> dict[int, Promise]:
 
 
 def next_number(
-    congress: Congress, kind: str = Kind.SUGGESTION, term_id: int | None = None, series: str | None = None
+    congress: Congress, kind: str = SuggestionKind.SUGGESTION, term_id: int | None = None, series: str | None = None
 ) -> tuple[str, int]:
     """A numbering series, by default the most recently used, and its next number; in that term if one is given."""
     numbered = Suggestion.objects.filter(congress=congress, kind=kind, number__isnull=False)

@@ -8,7 +8,7 @@ from itertools import pairwise
 from django.db.models.functions import TruncDate
 
 from evaluation.base.cases.models import Step
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.models import Activity
 from evaluation.work.duty.states import ActivityState
 
@@ -43,7 +43,7 @@ class KnownSeries:
         self._days: defaultdict[str, list[date]] = defaultdict(list)  # the series begun last comes last
         for series, day in raised.order_by("day").distinct():
             self._days[series].append(day)
-        sessions = Activity.objects.filter(congress=congress_id, kind=Kind.SESSION)
+        sessions = Activity.objects.filter(congress=congress_id, kind=DutyKind.SESSION)
         self._calendar = list(
             sessions.exclude(state=ActivityState.CANCELLED).values_list(TruncDate("begins_at"), TruncDate("ends_at"))
         )

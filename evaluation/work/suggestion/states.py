@@ -5,7 +5,7 @@ from django.utils.translation import pgettext_lazy
 LONGEST_TEXT = 10_000  # characters of each part of a suggestion, of a reply and of a reason
 
 
-class Kind(TextChoices):
+class SuggestionKind(TextChoices):
     """A motion (议案) asks the congress itself to decide; a suggestion asks a department to do something."""
 
     SUGGESTION = "suggestion", pgettext_lazy("kind of case", "Suggestion")

@@ -9,58 +9,61 @@ from evaluation.base.cases.deadlines import earliest
 from evaluation.base.cases.models import Promise
 from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind, Reminders, Subject, Who
+from evaluation.base.core.todos import Reminders, Subject, TodoKind, Who
 from evaluation.base.roster.states import Role
 from evaluation.work.suggestion.deadlines import after_months, due_on, return_due
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.queries import RuleBook, open_promises
-from evaluation.work.suggestion.states import FOLLOWING_PROMISE, State
-from evaluation.work.suggestion.states import Kind as CaseKind
+from evaluation.work.suggestion.states import FOLLOWING_PROMISE, State, SuggestionKind
 
-SIGN = Kind("suggestion.sign", _("Read and co-sign a suggestion"), "suggestion", ("suggestion.sign",))
-REWRITE = Kind("suggestion.rewrite", _("Edit and resubmit your suggestion"), "suggestion", ("suggestion.submit",))
-CHECK = Kind(
+SIGN = TodoKind("suggestion.sign", _("Read and co-sign a suggestion"), "suggestion", ("suggestion.sign",))
+REWRITE = TodoKind("suggestion.rewrite", _("Edit and resubmit your suggestion"), "suggestion", ("suggestion.submit",))
+CHECK = TodoKind(
     "suggestion.check",
     _("Check a suggestion"),
     "suggestion",
     ("suggestion.accept", "suggestion.return", "suggestion.treat_as_letter"),
 )
-HAND_OVER = Kind("suggestion.hand_over", _("Assign a suggestion"), "suggestion", ("suggestion.hand_over",))
-RECEIVE = Kind(
+HAND_OVER = TodoKind("suggestion.hand_over", _("Assign a suggestion"), "suggestion", ("suggestion.hand_over",))
+RECEIVE = TodoKind(
     "suggestion.receive", _("Acknowledge a suggestion"), "suggestion", ("suggestion.receive", "suggestion.give_back")
 )
-OPINION = Kind("suggestion.opinion", _("Send comments to lead unit"), "suggestion", ("suggestion.give_opinion",))
-ANSWER = Kind("suggestion.answer", _("Reply to a suggestion"), "suggestion", ("suggestion.answer",))
-GRANT = Kind("suggestion.grant", _("Decide on an extension"), "suggestion", ("suggestion.extend",))
-POSTPONE = Kind(
+OPINION = TodoKind("suggestion.opinion", _("Send comments to lead unit"), "suggestion", ("suggestion.give_opinion",))
+ANSWER = TodoKind("suggestion.answer", _("Reply to a suggestion"), "suggestion", ("suggestion.answer",))
+GRANT = TodoKind("suggestion.grant", _("Decide on an extension"), "suggestion", ("suggestion.extend",))
+POSTPONE = TodoKind(
     "suggestion.postpone",
     _("Decide on postponing a promise"),
     "suggestion",
     ("suggestion.postpone", "suggestion.refuse_postponement"),
 )
-RATE = Kind("suggestion.rate", _("Rate the handling"), "suggestion", ("suggestion.rate",))
-STUDY = Kind(
+RATE = TodoKind("suggestion.rate", _("Rate the handling"), "suggestion", ("suggestion.rate",))
+STUDY = TodoKind(
     "suggestion.study",
     _("Look into why deputies are not satisfied"),
     "suggestion",
     ("suggestion.handle_again", "suggestion.explain"),
 )
-DELIVER_PROMISE = Kind(
+DELIVER_PROMISE = TodoKind(
     "suggestion.keep",
     _("Deliver a promise and notify deputies"),
     "suggestion",
     ("suggestion.keep_promise", "suggestion.move_promise"),
 )
 
-REGISTER = Kind("suggestion.register", _("Check a motion"), "suggestion", ("suggestion.register", "suggestion.return"))
-AGREE = Kind(
+REGISTER = TodoKind(
+    "suggestion.register", _("Check a motion"), "suggestion", ("suggestion.register", "suggestion.return")
+)
+AGREE = TodoKind(
     "suggestion.agree", _("Confirm whether your delegation agrees"), "suggestion", ("suggestion.sign_as_delegation",)
 )
-ADVISE = Kind("suggestion.advise", _("Comment on a motion"), "suggestion", ("suggestion.advise",))
-DECIDE = Kind(
+ADVISE = TodoKind("suggestion.advise", _("Comment on a motion"), "suggestion", ("suggestion.advise",))
+DECIDE = TodoKind(
     "suggestion.decide", _("Record the presidium's decision on a motion"), "suggestion", ("suggestion.decide",)
 )
-CONCLUDE = Kind("suggestion.conclude", _("Record the resolution on a motion"), "suggestion", ("suggestion.conclude",))
+CONCLUDE = TodoKind(
+    "suggestion.conclude", _("Record the resolution on a motion"), "suggestion", ("suggestion.conclude",)
+)
 
 OFFICE = {
     State.SUBMITTED: CHECK,
@@ -71,7 +74,7 @@ OFFICE = {
     State.STUDIED: CONCLUDE,
 }
 REMINDERS = Reminders(before=(10, 3), after=(1, 10))  # our choice, as no regulation sets them
-Asked = tuple[Kind, Who, str]  # the string distinguishes to-dos of the same kind
+Asked = tuple[TodoKind, Who, str]  # the string distinguishes to-dos of the same kind
 
 
 def suggestion_todos(suggestions: Sequence[Suggestion]) -> Iterator[Todo]:
@@ -96,7 +99,7 @@ def _asked(one: Suggestion) -> Iterator[Asked]:
     yield from _of_deputies(one)
     yield from _of_departments(one)
     if one.state in OFFICE:
-        is_new_motion = one.kind == CaseKind.MOTION and one.state == State.SUBMITTED
+        is_new_motion = one.kind == SuggestionKind.MOTION and one.state == State.SUBMITTED
         yield REGISTER if is_new_motion else OFFICE[State(one.state)], Who(Role.ORGANISER), ""
     if one.longer_until and one.state == State.HANDLING:
         yield GRANT, Who(Role.ORGANISER), ""

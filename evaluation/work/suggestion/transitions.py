@@ -38,7 +38,7 @@ from evaluation.work.suggestion.relations import (
     withdrawer,
     writer,
 )
-from evaluation.work.suggestion.states import ACCEPTED, FOLLOWING_PROMISE, OVER, Kind, State
+from evaluation.work.suggestion.states import ACCEPTED, FOLLOWING_PROMISE, OVER, State, SuggestionKind
 
 (
     DRAFT,
@@ -134,7 +134,7 @@ ACCEPT = by_office(
     "suggestion.accept",
     within={SUBMITTED},
     to=NUMBERED,
-    needs=[Condition(Q(kind=Kind.SUGGESTION), NotNow)],
+    needs=[Condition(Q(kind=SuggestionKind.SUGGESTION), NotNow)],
 )
 HAND_OVER = by_office("suggestion.hand_over", within={NUMBERED}, to=HANDED_OVER)
 TAKE_BACK = by_office("suggestion.take_back", within={HANDED_OVER, HANDLING}, to=NUMBERED)
@@ -168,7 +168,7 @@ SET_RULES = Transition(
 
 # -- motions: the presidium decides and the office records it
 REGISTER = by_office(
-    "suggestion.register", within={SUBMITTED}, to=REGISTERED, needs=[Condition(Q(kind=Kind.MOTION), NotNow)]
+    "suggestion.register", within={SUBMITTED}, to=REGISTERED, needs=[Condition(Q(kind=SuggestionKind.MOTION), NotNow)]
 )
 ADVISE = of("suggestion.advise", who=office_or_committee, within={REGISTERED}, recorded=recording.FOR_LEAD_UNIT)
 DECIDE = by_office("suggestion.decide", within={REGISTERED})  # the next state depends on the decision

@@ -16,7 +16,7 @@ from workflows.definitions import defines
 from workflows.flows import stages
 from workflows.flows.common import LOCK
 from workflows.flows.who import the_organiser
-from workflows.nodes import ForEach, Launch, Meet, Step
+from workflows.nodes import FlowStep, ForEach, Launch, Meet
 from workflows.scope import rounds, scope_of
 
 
@@ -27,7 +27,7 @@ class OpinionsFirstFlow(flow.Flow):
     start = flow.StartHandle().Next(this.deploy)
     deploy = Launch(this.open_reports, stage=stages.DEPLOYMENT).Next(this.each_round)
     each_round = ForEach(this.rounds).Next(this.opinions)
-    opinions = Step(
+    opinions = FlowStep(
         "先听意见",
         stage=stages.OPINIONS,
         who=the_organiser,
@@ -35,9 +35,9 @@ class OpinionsFirstFlow(flow.Flow):
         over=conditions.opinions_collected,
         after=["opinion.close_collection"],
     ).Next(this.drafting)
-    drafting = Step("再写报告", stage=stages.DRAFTING, asks=[report.DRAFT, report.REVISE]).Next(this.review)
-    review = Step("审核", stage=stages.REVIEW, asks=[report.DRAFT, report.REVISE, report.REVIEW]).Next(this.count)
-    count = Step(
+    drafting = FlowStep("再写报告", stage=stages.DRAFTING, asks=[report.DRAFT, report.REVISE]).Next(this.review)
+    review = FlowStep("审核", stage=stages.REVIEW, asks=[report.DRAFT, report.REVISE, report.REVIEW]).Next(this.count)
+    count = FlowStep(
         "开会计票",
         stage=stages.MEETING,
         who=the_organiser,
@@ -45,9 +45,9 @@ class OpinionsFirstFlow(flow.Flow):
         over=conditions.counted,
         after=["result.make_results"],
     ).Next(this.feedback)
-    feedback = Step("反馈", stage=stages.FEEDBACK, asks=[result.GIVE_RESULT, result.ANSWER]).Next(this.rounds_over)
+    feedback = FlowStep("反馈", stage=stages.FEEDBACK, asks=[result.GIVE_RESULT, result.ANSWER]).Next(this.rounds_over)
     rounds_over = Meet().Next(this.report_upward)
-    report_upward = Step(
+    report_upward = FlowStep(
         "先上报",
         stage=stages.REPORTING,
         who=the_organiser,
@@ -55,7 +55,7 @@ class OpinionsFirstFlow(flow.Flow):
         over=conditions.reported_upward,
         after=["archive.report_upward"],
     ).Next(this.archive)
-    archive = Step(
+    archive = FlowStep(
         "后归档",
         stage=stages.ARCHIVE,
         who=the_organiser,

@@ -9,7 +9,7 @@ from django.db.models import F, Subquery
 from evaluation.base.core.recording import event_day_error
 from evaluation.base.roster.comparing.persons import Identified, Identifier
 from evaluation.base.roster.comparing.respelt import ask_about_names, name_warnings
-from evaluation.base.roster.comparing.steps import Answers, Change, Step, differences
+from evaluation.base.roster.comparing.steps import Answers, Change, ImportStep, differences
 from evaluation.base.roster.models import Congress, Deputy, Mandate, Term
 from evaluation.base.roster.parsing import DeputyRow, Finding, Severity
 from evaluation.base.roster.parsing.identity import Marks, marks_of
@@ -27,13 +27,13 @@ def compare(
     answers: Answers,
     decided: Collection[str],
     groups: Mapping[str, str],
-) -> tuple[list[Step[DeputyRow, Deputy]], list[Finding], Identified[DeputyRow, Deputy]]:
+) -> tuple[list[ImportStep[DeputyRow, Deputy]], list[Finding], Identified[DeputyRow, Deputy]]:
     """Compare in few queries for any number of people. `groups` has the table's new names for whole groups."""
     mandates: dict[int, list[Mandate]] = {}
     fetched = with_re_election(Mandate.objects.filter(term=term)).select_related("group", "constituency", "term")
     for mandate in fetched.prefetch_related("prior_reports"):
         mandates.setdefault(mandate.deputy_id, []).append(mandate)
-    steps: list[Step[DeputyRow, Deputy]] = []
+    steps: list[ImportStep[DeputyRow, Deputy]] = []
     findings: list[Finding] = []
     earlier = _earlier_seats(congress, term)
     known = [
@@ -49,7 +49,9 @@ def compare(
     left, former_details = _left_early(congress, term), _former_details(congress, term)
     for entry in identified.entries:
         if entry.person and entry.person.pk in earlier and "" < last_day(entry.row.ended_on) < str(term.started_on):
-            steps.append(Step(entry.row, entry.person, first=entry.first))  # the row is about an earlier term's seat
+            steps.append(
+                ImportStep(entry.row, entry.person, first=entry.first)
+            )  # the row is about an earlier term's seat
             continue
         held = mandates.get(entry.person.pk, []) if entry.person else []
         step = _step(entry.row, entry.person, held)
@@ -76,7 +78,10 @@ def compare(
 
 
 def _unknown_re_elected(
-    steps: list[Step[DeputyRow, Deputy]], term: Term, names: dict[int, str], earlier: dict[int, dict[str, Mandate]]
+    steps: list[ImportStep[DeputyRow, Deputy]],
+    term: Term,
+    names: dict[int, str],
+    earlier: dict[int, dict[str, Mandate]],
 ) -> Iterable[Finding]:
     """Warn of new names marked as re-elected, where the previous term's roster of their level is on record."""
     previous = [seat for seats in earlier.values() for seat in seats.values() if seat.term.number == term.number - 1]
@@ -94,7 +99,7 @@ def first_day_in(term: Term, row: DeputyRow) -> date:
     return max(date.fromisoformat(first_day(row.started_on)), term.started_on) if row.started_on else term.started_on
 
 
-def _impossible_start(step: Step[DeputyRow, Deputy], term: Term) -> Iterable[Finding]:
+def _impossible_start(step: ImportStep[DeputyRow, Deputy], term: Term) -> Iterable[Finding]:
     row, day = step.row, first_day_in(term, step.row)
     end = last_day(row.ended_on) or str((step.mandate and step.mandate.ended_on) or date.max)
     if day != term.started_on and (event_day_error(day) or end < day.isoformat()):
@@ -148,12 +153,12 @@ def _seat(mandate: Mandate) -> tuple[str, str]:
     return mandate.group.name if mandate.group else "", mandate.constituency.name if mandate.constituency else ""
 
 
-def _step(row: DeputyRow, deputy: Deputy | None, held: list[Mandate]) -> Step[DeputyRow, Deputy]:
+def _step(row: DeputyRow, deputy: Deputy | None, held: list[Mandate]) -> ImportStep[DeputyRow, Deputy]:
     if deputy is None:
-        return Step(row, None, new_mandate=True, new_years=row.reported)
+        return ImportStep(row, None, new_mandate=True, new_years=row.reported)
     mandate = next((m for m in held if m.level == row.level), None)
     fields = "name", *DETAIL_NAMES
-    step = Step(row, deputy, differences((name, getattr(deputy, name), getattr(row, name)) for name in fields))
+    step = ImportStep(row, deputy, differences((name, getattr(deputy, name), getattr(row, name)) for name in fields))
     if mandate is None:
         step.new_mandate, step.new_years = True, row.reported
         return step
@@ -182,7 +187,7 @@ def _of_mandate(mandate: Mandate, row: DeputyRow) -> list[Change]:
     )
 
 
-def _odd(step: Step[DeputyRow, Deputy], held: list[Mandate]) -> Iterable[Finding]:
+def _odd(step: ImportStep[DeputyRow, Deputy], held: list[Mandate]) -> Iterable[Finding]:
     row = step.row
     if step.mandate is not None and step.mandate.ended_on is not None and not row.ended_on:
         yield Finding(Severity.WARNING, "mandate_ended", row.row, facts={"name": row.name})

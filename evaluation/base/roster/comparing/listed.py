@@ -7,7 +7,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from evaluation.base.roster.comparing.persons import Identified, Identifier
-from evaluation.base.roster.comparing.steps import Answers, Change, Step, differences
+from evaluation.base.roster.comparing.steps import Answers, Change, ImportStep, differences
 from evaluation.base.roster.models import Congress, ListedPerson
 from evaluation.base.roster.parsing import AttendanceRow, VoterRow
 from evaluation.base.roster.parsing.identity import marks_of
@@ -20,7 +20,7 @@ def compare_listed[Row: VoterRow | AttendanceRow](
     answers: Answers,
     decided: Collection[str],
     groups: Mapping[str, str],
-) -> tuple[list[Step[Any, Any]], Identified[Any, Any]]:
+) -> tuple[list[ImportStep[Any, Any]], Identified[Any, Any]]:
     """Compare rows with the list. On who votes, the user's answers override the table."""
     people: QuerySet[ListedPerson] = QuerySet(model).filter(congress=congress)
     if "group" in model.FROM_TABLE:
@@ -30,7 +30,7 @@ def compare_listed[Row: VoterRow | AttendanceRow](
     steps = []
     for entry in identified.entries:
         row = _with_votes(entry.row, entry.person, answers)
-        step: Step[Any, Any] = Step(row, entry.person)
+        step: ImportStep[Any, Any] = ImportStep(row, entry.person)
         if entry.person is not None:
             step.changes = _changes(entry.person, row)
         steps.append(step)

@@ -13,7 +13,7 @@ from evaluation.base.roster.comparing.deputies import compare
 from evaluation.base.roster.comparing.groups import GroupQuestion, group_questions
 from evaluation.base.roster.comparing.listed import compare_listed
 from evaluation.base.roster.comparing.persons import Identified, Question
-from evaluation.base.roster.comparing.steps import Answers, Step
+from evaluation.base.roster.comparing.steps import Answers, ImportStep
 from evaluation.base.roster.models import (
     Congress,
     Deputy,
@@ -31,7 +31,7 @@ from evaluation.base.roster.seats.own_terms import OwnTerms, higher_levels, is_o
 from evaluation.base.roster.states import Level
 from evaluation.base.table_reader.groups import as_known
 
-AnyStep = Step[Any, Any]
+AnyStep = ImportStep[Any, Any]
 LISTED: dict[str, type[ListedPerson]] = {"voters": VoterRep, "attendance": StandingMember}
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 
 from evaluation.base.roster.comparing.persons import Identified, Question
-from evaluation.base.roster.comparing.steps import Answers, Step
+from evaluation.base.roster.comparing.steps import Answers, ImportStep
 from evaluation.base.roster.models import Deputy
 from evaluation.base.roster.parsing import DeputyRow, Finding, Severity
 from evaluation.base.roster.parsing.identity import Marks, is_respelt, marks_of
@@ -32,7 +32,9 @@ def ask_about_names(identified: Identified[DeputyRow, Deputy], sitting: _Unliste
                     own.person = deputy
 
 
-def name_warnings(steps: Iterable[Step[DeputyRow, Deputy]], sitting: _Unlisted, former: _Unlisted) -> Iterator[Finding]:
+def name_warnings(
+    steps: Iterable[ImportStep[DeputyRow, Deputy]], sitting: _Unlisted, former: _Unlisted
+) -> Iterator[Finding]:
     """After an election: a former deputy's name is mistyped in this table, or was in an earlier one."""
     for step in steps:
         row = step.row

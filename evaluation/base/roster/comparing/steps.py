@@ -28,7 +28,7 @@ class Change:
 
 
 @dataclass(slots=True)
-class Step[R: (DeputyRow, VoterRow, AttendanceRow), P: (Deputy, VoterRep, StandingMember)]:
+class ImportStep[R: (DeputyRow, VoterRow, AttendanceRow), P: (Deputy, VoterRep, StandingMember)]:
     """`person` is None for somebody new. The mandate and the years are a deputy's only."""
 
     row: R

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster.comparing.preview import Preview
-from evaluation.base.roster.comparing.steps import Step
+from evaluation.base.roster.comparing.steps import ImportStep
 from evaluation.base.roster.parsing import Severity
 from evaluation.base.roster.wording import doubt_of, reason_on_sheet
 from evaluation.base.table_reader.rows import SHEET
@@ -48,7 +48,7 @@ def _finding(row: int, column: str, text: str, *, error: bool = False) -> dict[s
     return {"row": row % SHEET or 1, "column": column or None, "severity": severity, "text": text}
 
 
-def _person(step: Step[Any, Any]) -> dict[str, Any]:
+def _person(step: ImportStep[Any, Any]) -> dict[str, Any]:
     row = step.row
     return {
         "name": row.name,

@@ -11,7 +11,7 @@ from documents.strokes import stroke_key
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.lists.natural_order import numbered_in_order
 from evaluation.base.roster.comparing.deputies import first_day_in
-from evaluation.base.roster.comparing.steps import Change, Step
+from evaluation.base.roster.comparing.steps import Change, ImportStep
 from evaluation.base.roster.models import (
     Congress,
     Constituency,
@@ -167,7 +167,7 @@ def record_correction(person: Deputy | ListedPerson, *, was: str, now: str, by: 
     log_event(by, NAME_CORRECTED, correction)
 
 
-DeputyStep = Step[DeputyRow, Deputy]
+DeputyStep = ImportStep[DeputyRow, Deputy]
 
 
 def save_deputies(congress: Congress, term: Term, steps: Iterable[DeputyStep]) -> None:
@@ -233,7 +233,10 @@ def _new_mandate(
 
 
 def save_listed(
-    model: type[ListedPerson], congress: Congress, steps: Iterable[Step[Any, Any]], leaving: Iterable[ListedPerson]
+    model: type[ListedPerson],
+    congress: Congress,
+    steps: Iterable[ImportStep[Any, Any]],
+    leaving: Iterable[ListedPerson],
 ) -> None:
     """Voter representatives, or a committee's list; `leaving` are taken off it."""
     people: QuerySet[ListedPerson] = QuerySet(model)

@@ -27,7 +27,7 @@ from evaluation.cycle.meeting.queries import agenda_of, attendance_of, open_step
 from evaluation.cycle.meeting.run_sheet.checks import unmet
 from evaluation.cycle.meeting.run_sheet.run_offs import is_led_within
 from evaluation.cycle.meeting.states import ClockState, MeetingState, RemarkKind
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.meeting.transitions import (
     ADD_REMARK,
     ADD_SPEECH,
@@ -150,7 +150,7 @@ def undo_step(*, meeting: Meeting, step: str, by: Membership) -> Logged[StepDone
 @action(CLOSE)
 def close_meeting(*, meeting: Meeting, by: Membership) -> Logged[Meeting]:
     """Close the meeting. Raises VoteUnfinished (neither certified nor void)."""
-    if unmet(meeting, Step(steps.CLOSE)):
+    if unmet(meeting, RunSheetStep(steps.CLOSE)):
         raise VoteUnfinished
     _record_step(meeting, steps.CLOSE, by, {})
     if (poll := poll_of(meeting)) and poll.state in {State.ANNOUNCED, State.PRIVATE}:
@@ -166,7 +166,7 @@ def turn_wall(*, meeting: Meeting, page: int, by: Membership) -> Logged[Meeting]
     return Logged(meeting, facts=None)
 
 
-def _named(meeting: Meeting, key: str) -> Step:
+def _named(meeting: Meeting, key: str) -> RunSheetStep:
     step = next((step for step in steps_for(meeting) if step.key == key), None)
     if step is None:
         raise StepUnknown

@@ -17,7 +17,7 @@ from evaluation.cycle.meeting.errors import PracticeOnly, StepOutOfTurn, StepUnm
 from evaluation.cycle.meeting.models import Meeting, StepDone
 from evaluation.cycle.meeting.queries import early_discrepancies_of, open_step, poll_of
 from evaluation.cycle.meeting.run_sheet.checks import checks_for, missing
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.meeting.transitions import AGREE_SCRUTINEERS, DO_STEP
 from evaluation.cycle.meeting.wording import step_label
 from voting.actions.begin_trial import begin_trial, end_trial
@@ -120,7 +120,7 @@ def end_and_count(
         destroy_surplus(poll=poll, by=actor, count=destroyed)
     release_box(poll=poll, by=actor, second=second.second)
     do_step(meeting=meeting, step=steps.CLOSE_VOTE, by=by)
-    is_clear = all(check.met or check.by_button for check in checks_for(meeting, Step(steps.COUNT)))
+    is_clear = all(check.met or check.by_button for check in checks_for(meeting, RunSheetStep(steps.COUNT)))
     if is_clear and not (poll.key_cards or early_discrepancies_of(meeting)):
         count_released_vote(meeting=meeting, by=by)
 
@@ -205,7 +205,7 @@ def _ready_poll(meeting: Meeting, kind: str, by: Membership, *, practice: bool =
     return poll
 
 
-def _open_step(meeting: Meeting, kind: str, by: Membership, *, practice: bool = False) -> tuple[Poll, Step]:
+def _open_step(meeting: Meeting, kind: str, by: Membership, *, practice: bool = False) -> tuple[Poll, RunSheetStep]:
     DO_STEP.check(by, meeting)
     poll, due = poll_of(meeting), open_step(meeting)
     if poll is None or due is None or due.kind != kind:

@@ -15,7 +15,7 @@ from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import agenda_of, done_steps, rules_of, steps_for
 from evaluation.cycle.meeting.run_sheet.checks import Check, checks_for
 from evaluation.cycle.meeting.states import HELD, NOT_OVER, ClockState
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.meeting.wording import WORDING, step_label
 
 DONE, NOW, NEXT = "done", "now", "next"
@@ -40,7 +40,7 @@ class Line:
 class OpenStep:
     """What the clerk has in front of the eyes."""
 
-    step: Step
+    step: RunSheetStep
     label: str
     sentence: str
     button: str
@@ -136,11 +136,11 @@ def _name(agenda_item: AgendaItem | None) -> str:
     return agenda_item.subject.name if agenda_item else ""
 
 
-def _is_written(step: Step, agenda_item: AgendaItem | None) -> bool:
+def _is_written(step: RunSheetStep, agenda_item: AgendaItem | None) -> bool:
     return step.kind == steps.REPORT and agenda_item is not None and agenda_item.written
 
 
-def _label(step: Step, agenda_item: AgendaItem | None) -> str:
+def _label(step: RunSheetStep, agenda_item: AgendaItem | None) -> str:
     name = _name(agenda_item)
     return _("Written report: %(name)s") % {"name": name} if _is_written(step, agenda_item) else step_label(step, name)
 
@@ -150,7 +150,9 @@ def _tie_is_open() -> Check:
     return Check(_("The tie is decided in a run-off"), met=False, blocks=False)
 
 
-def _open_step(meeting: Meeting, step: Step, agenda_item: AgendaItem | None, *, is_after_result: bool) -> OpenStep:
+def _open_step(
+    meeting: Meeting, step: RunSheetStep, agenda_item: AgendaItem | None, *, is_after_result: bool
+) -> OpenStep:
     name, written = _name(agenda_item), _is_written(step, agenda_item)
     button = _("Written report noted: continue") if written else str(WORDING[step.kind].button) % {"name": name}
     if step.kind == steps.QUORUM and (short := low_turnout_in_hall(meeting)) and not short.by_law:

@@ -22,7 +22,7 @@ from evaluation.cycle.meeting.queries import (
     is_short,
     poll_of,
 )
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.plan.papers.facts import deputy_row, vocabulary_of
 from voting.models import Poll
 from voting.states import State
@@ -32,7 +32,7 @@ VOTING = frozenset({steps.SLIPS, steps.OPEN_VOTE, steps.CLOSE_VOTE, steps.COUNT,
 _OPENING = (steps.QUORUM, steps.SCRUTINEERS, steps.BOX)
 
 
-def sentence(meeting: Meeting, step: Step) -> str:
+def sentence(meeting: Meeting, step: RunSheetStep) -> str:
     """Return the chair's words for a step, in Chinese whoever reads them."""
     if step.kind == steps.SIGN_IN and vocabulary_of(meeting.plan) != DECISION:
         # this is asked again at every arrival, so it does without the queries of the script
@@ -54,7 +54,7 @@ def sentence(meeting: Meeting, step: Step) -> str:
     return "\n".join(chair.words_at(cast("chair.StepKind", kind), script, speaker) for kind in kinds)
 
 
-def _kinds_at(meeting: Meeting, step: Step, script: HostScript, poll: Poll | None) -> tuple[str, ...]:
+def _kinds_at(meeting: Meeting, step: RunSheetStep, script: HostScript, poll: Poll | None) -> tuple[str, ...]:
     """Return the parts of the script that are read at this step. Those without a step of their own join another."""
     if script.continues and step.kind == (steps.SLIPS if is_short(meeting) else steps.BOX):
         return tuple(dict.fromkeys((*_OPENING, step.kind)))
@@ -68,7 +68,7 @@ def private_words(meeting: Meeting) -> str:
     return chair.words_at("private", script_of(meeting))
 
 
-def void_words(meeting: Meeting, step: Step) -> str:
+def void_words(meeting: Meeting, step: RunSheetStep) -> str:
     """Return what the chair and the wall say where a void round stopped the vote; else nothing."""
     poll = poll_of(meeting) if step.kind in VOTING else None
     if poll is None or poll.state != State.VOID:

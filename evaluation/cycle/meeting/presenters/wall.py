@@ -30,7 +30,7 @@ from evaluation.cycle.meeting.queries import (
 )
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.meeting.states import ClockState, MeetingState
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.meeting.wording import WORDING
 from evaluation.cycle.plan.papers.facts import round_of
 
@@ -107,7 +107,7 @@ def scene_of(meeting: Meeting, table: int = 0, *, signed_in: bool = False) -> Sc
     if meeting.state in {MeetingState.PREPARING, MeetingState.CANCELLED}:
         return Scene("words", meeting.get_state_display())
     done = done_steps(meeting)
-    step = next((step for step in steps_for(meeting) if step.key not in done), Step(steps.CLOSE))
+    step = next((step for step in steps_for(meeting) if step.key not in done), RunSheetStep(steps.CLOSE))
     if step.kind in AFTER_THE_VOTE and (scene := _after_the_vote(meeting, done)):
         return scene
     if void := void_words(meeting, step):
@@ -133,12 +133,12 @@ def _attending(meeting: Meeting) -> list[tuple[str, str]]:
     return [(_("People expected"), str(figures.due)), (_("People present"), str(figures.present))]
 
 
-def _words(meeting: Meeting, step: Step) -> Scene:
+def _words(meeting: Meeting, step: RunSheetStep) -> Scene:
     figures = _attending(meeting) if step.kind in WITH_ATTENDANCE else []
     return Scene("words", str(WORDING[step.kind].wall), figures)
 
 
-def _speech(meeting: Meeting, step: Step) -> Scene:
+def _speech(meeting: Meeting, step: RunSheetStep) -> Scene:
     agenda = list(agenda_of(meeting))
     number = next(index for index, item in enumerate(agenda, start=1) if item.order == step.order)
     item, later = agenda[number - 1], agenda[number : number + 1]
@@ -159,7 +159,7 @@ def _speech(meeting: Meeting, step: Step) -> Scene:
     return Scene("speech", doing, speaker=speaker)
 
 
-def _vote(meeting: Meeting, _step: Step) -> Scene:
+def _vote(meeting: Meeting, _step: RunSheetStep) -> Scene:
     poll = poll_of(meeting)
     cast, issued = cast_and_issued(poll)
     paper = poll is not None and bool(poll.printed_paper) and not meeting.practice
@@ -184,7 +184,7 @@ def _after_the_vote(meeting: Meeting, done: Iterable[str]) -> Scene | None:
 
 
 # steps at which the wall shows more than words
-_SCENES: dict[str, Callable[[Meeting, Step], Scene]] = {
+_SCENES: dict[str, Callable[[Meeting, RunSheetStep], Scene]] = {
     steps.REPORT: _speech,
     steps.CLOSE_VOTE: _vote,
     steps.PRIVATE: lambda meeting, _step: Scene("words", private_words(meeting), is_chairs=True),

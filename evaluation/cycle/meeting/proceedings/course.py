@@ -26,7 +26,7 @@ from evaluation.cycle.meeting.queries import (
 )
 from evaluation.cycle.meeting.recorded import AS_RECORDED
 from evaluation.cycle.meeting.states import ClockState, Presence
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.papers.facts import deputy_row, vocabulary_of
 from evaluation.cycle.plan.states import Delivery, Participation
@@ -65,7 +65,7 @@ def _turns(
     agenda = AgendaItem.with_left.filter(meeting=meeting)
     agenda = agenda.filter(assessment=only) if only else agenda
     for item in agenda.select_related("assessment__mandate__deputy", "assessment__group"):
-        name, turn = item.subject.name, done.get(Step(steps.REPORT, item.order).key)
+        name, turn = item.subject.name, done.get(RunSheetStep(steps.REPORT, item.order).key)
         if item.left_at and not (turn and turn.at <= item.left_at):
             gone.append(item.assessment)
             continue
@@ -79,7 +79,7 @@ def _turns(
             spoke.append(deputy_row(item.assessment))
         else:
             listed.append(name)
-        if reason := _skipped(done.get(Step(steps.QUESTIONS, item.order).key)):
+        if reason := _skipped(done.get(RunSheetStep(steps.QUESTIONS, item.order).key)):
             skipped.append(
                 ReasonRow(
                     name=reword("向{name}代表提问", meeting.plan.subjects).format(name=name), reason=respell(reason)

@@ -23,7 +23,7 @@ from evaluation.cycle.meeting.queries import (
 )
 from evaluation.cycle.meeting.run_sheet.run_offs import run_off_under_way
 from evaluation.cycle.meeting.states import ClockState, Presence
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.plan.ballots.words import share_words
 from voting.key_errors import KeyMissing
 from voting.keys.store import is_lost
@@ -60,24 +60,24 @@ class Check:
         return self.blocks and not self.met and not self.by_button
 
 
-Checker = Callable[[Meeting, Step], Iterator[Check]]
+Checker = Callable[[Meeting, RunSheetStep], Iterator[Check]]
 
 
-def checks_for(meeting: Meeting, step: Step) -> list[Check]:
+def checks_for(meeting: Meeting, step: RunSheetStep) -> list[Check]:
     """The conditions of a step, in reading order."""
     return list(_CHECKS[step.kind](meeting, step)) if step.kind in _CHECKS else []
 
 
-def unmet(meeting: Meeting, step: Step) -> list[str]:
+def unmet(meeting: Meeting, step: RunSheetStep) -> list[str]:
     return [check.text for check in checks_for(meeting, step) if check.blocks and not check.met]
 
 
-def missing(meeting: Meeting, step: Step) -> list[str]:
+def missing(meeting: Meeting, step: RunSheetStep) -> list[str]:
     """The same before the step's own button is pressed: what somebody has to put right elsewhere."""
     return [check.text for check in checks_for(meeting, step) if check.missing]
 
 
-def _sign_in(meeting: Meeting, step: Step) -> Iterator[Check]:
+def _sign_in(meeting: Meeting, step: RunSheetStep) -> Iterator[Check]:
     people = attendance_of(meeting)
     if is_short(meeting):  # the step's own form says who is here
         yield Check(_("The voters present are counted"), people.present > 0, by_button=True)
@@ -90,7 +90,7 @@ def _sign_in(meeting: Meeting, step: Step) -> Iterator[Check]:
     yield Check(_("The vote is prepared"), bool(meeting.poll_code), blocks=False)
 
 
-def _quorum(meeting: Meeting, _step: Step) -> Iterator[Check]:
+def _quorum(meeting: Meeting, _step: RunSheetStep) -> Iterator[Check]:
     """The law refuses. Below the office's own rule the meeting goes on once the officers have decided so."""
     people, short, first = attendance_of(meeting), low_turnout_in_hall(meeting), decided_at(meeting)
     figures = {**asdict(people), "fewest": fewest_present(meeting, people.due)}
@@ -115,7 +115,7 @@ def _ballots_complete(meeting: Meeting) -> Iterator[Check]:
         yield Check(_("New ballots are printed that include %s") % join_words(missing), met=False)
 
 
-def _open_vote(meeting: Meeting, step: Step) -> Iterator[Check]:
+def _open_vote(meeting: Meeting, step: RunSheetStep) -> Iterator[Check]:
     poll = poll_of(meeting)
     if poll is not None and poll.state not in AFTER_OPENING:
         yield from (
@@ -129,7 +129,7 @@ def _open_vote(meeting: Meeting, step: Step) -> Iterator[Check]:
     yield from _state_is(lambda: _("Two people have opened the vote"), *AFTER_OPENING, trial=True)(meeting, step)
 
 
-def _scrutineers(meeting: Meeting, step: Step) -> Iterator[Check]:
+def _scrutineers(meeting: Meeting, step: RunSheetStep) -> Iterator[Check]:
     poll = poll_of(meeting)
     if is_short(meeting) and low_turnout_in_hall(meeting):
         yield from _quorum(meeting, step)
@@ -156,7 +156,7 @@ def tellers_missing(poll: Poll) -> bool:
     return paper_to_type(poll) > 0 and not _tellers(poll).met
 
 
-def _box(meeting: Meeting, _step: Step) -> Iterator[Check]:
+def _box(meeting: Meeting, _step: RunSheetStep) -> Iterator[Check]:
     poll = poll_of(meeting)
     printed = poll is not None and poll.state == State.PRINTED
     yield Check(_("Slips or paper ballots are printed and the questions are locked"), printed)
@@ -172,7 +172,7 @@ def _box(meeting: Meeting, _step: Step) -> Iterator[Check]:
     yield Check(_("The ballot box is empty (ballots: %(count)s)") % {"count": cast}, met=cast == 0)
 
 
-def _speech(meeting: Meeting, step: Step) -> Iterator[Check]:
+def _speech(meeting: Meeting, step: RunSheetStep) -> Iterator[Check]:
     agenda_item = agenda_of(meeting).filter(order=step.order).first()
     if agenda_item is None:
         return
@@ -192,12 +192,12 @@ def _speech(meeting: Meeting, step: Step) -> Iterator[Check]:
         yield Check(text % used, met=done, blocks=False)
 
 
-def _questions(meeting: Meeting, _step: Step) -> Iterator[Check]:
+def _questions(meeting: Meeting, _step: RunSheetStep) -> Iterator[Check]:
     count = meeting.deputies.aggregate(count=Count("remarks"))["count"]
     yield Check(_("Questions and comments recorded: %(count)s") % {"count": count}, met=count > 0, blocks=False)
 
 
-def _slips(meeting: Meeting, _step: Step) -> Iterator[Check]:
+def _slips(meeting: Meeting, _step: RunSheetStep) -> Iterator[Check]:
     poll, present = poll_of(meeting), attendance_of(meeting).present
     issued = turnout(poll).issued if poll else 0
     figures = {"issued": issued, "present": present, "left": max(present - issued, 0)}
@@ -219,7 +219,7 @@ def _slips(meeting: Meeting, _step: Step) -> Iterator[Check]:
 def _state_is(text: Callable[[], str], *states: State, trial: bool = False) -> Checker:
     """A step of the vote is done when the vote itself has come so far; in practice the trial stands for it."""
 
-    def check(meeting: Meeting, _step: Step) -> Iterator[Check]:
+    def check(meeting: Meeting, _step: RunSheetStep) -> Iterator[Check]:
         poll = poll_of(meeting)
         if meeting.practice:
             met = trial or poll is None or poll.state != State.TRIAL
@@ -249,13 +249,13 @@ def _lost_key(poll: Poll | None) -> list[Check]:
     return [Check(str(KeyMissing()), met=False)] if poll is not None and is_lost(poll) else []
 
 
-def _close_vote(meeting: Meeting, step: Step) -> Iterator[Check]:
+def _close_vote(meeting: Meeting, step: RunSheetStep) -> Iterator[Check]:
     poll = poll_of(meeting)
     yield from _lost_key(poll) or _too_few(poll)
     yield from _state_is(lambda: _("Voting has ended"), *AFTER_OPENING[1:])(meeting, step)
 
 
-def _count(meeting: Meeting, step: Step) -> Iterator[Check]:
+def _count(meeting: Meeting, step: RunSheetStep) -> Iterator[Check]:
     poll = poll_of(meeting)
     if lost := _lost_key(poll):
         yield from lost
@@ -318,7 +318,7 @@ def _undecided(poll: Poll) -> Iterator[Check]:
         yield Check(text % {"ballots": ballots.once}, met=False, page=page, link_text=_("Enter now"))
 
 
-def _close(meeting: Meeting, _step: Step) -> Iterator[Check]:
+def _close(meeting: Meeting, _step: RunSheetStep) -> Iterator[Check]:
     poll = poll_of(meeting)
     over = (
         meeting.practice or poll is None or poll.state in {State.CERTIFIED, State.ANNOUNCED, State.PRIVATE, State.VOID}

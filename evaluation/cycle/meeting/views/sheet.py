@@ -299,7 +299,7 @@ def short_step(request: MemberRequest, code: str) -> HttpResponse:
     return SHEET.press(request, code, record, form, short_form=form)
 
 
-def _about_absence(request: MemberRequest, meeting: Meeting, due: steps.Step) -> HttpResponse:
+def _about_absence(request: MemberRequest, meeting: Meeting, due: steps.RunSheetStep) -> HttpResponse:
     if back := left_out_of(meeting).filter(code=request.POST.get("back_in", "")).first():
         return SHEET.press(request, meeting.code, partial(rejoin_round, assessment=back, reason="已到会"))
     item = agenda_of(meeting).filter(order=due.order).first()

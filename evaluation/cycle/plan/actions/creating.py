@@ -12,7 +12,7 @@ from evaluation.base.roster.office import committee_of
 from evaluation.cycle.plan.actions.common import replace_items, replace_schedule
 from evaluation.cycle.plan.errors import UnknownScheme
 from evaluation.cycle.plan.from_above import fitted_to, plans_from_above, with_own_parties
-from evaluation.cycle.plan.kinds import Kind
+from evaluation.cycle.plan.kinds import ParameterKind
 from evaluation.cycle.plan.models import ContentItem, Plan
 from evaluation.cycle.plan.own_steps.copying import copy_own_steps
 from evaluation.cycle.plan.parameters import PARAMETERS, with_defaults
@@ -95,7 +95,7 @@ def copy_plan(*, plan: Plan, year: int, by: Membership, texts: Mapping[str, str]
 def texts_with_a_year(plan: Plan) -> dict[str, str]:
     """Return the title, the content items and the worded rules that name a year, each under a key for `copy_plan`."""
     texts = {"title": plan.title} | {_key_of(item): item.text for item in plan.content_items.all()}
-    worded = (key for key in plan.parameters.keys() & PARAMETERS if PARAMETERS[key].kind == Kind.TEXT)
+    worded = (key for key in plan.parameters.keys() & PARAMETERS if PARAMETERS[key].kind == ParameterKind.TEXT)
     texts |= {key: plan.parameters[key]["value"] for key in sorted(worded)}
     return {key: text for key, text in texts.items() if names_year(text)}
 

@@ -14,7 +14,7 @@ from documents.forms.fields import NumberField
 from documents.forms.merging import proposed
 from evaluation.cycle.plan.forms.drawing_up import DetailsForm
 from evaluation.cycle.plan.forms.writing import WithoutBasis
-from evaluation.cycle.plan.kinds import Kind
+from evaluation.cycle.plan.kinds import ParameterKind
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parameters import EDITED, PARAMETERS, WORKFLOW_RULES, of_missing_stages, with_defaults
 from evaluation.cycle.plan.parties import city_is_county
@@ -40,7 +40,7 @@ SHOWN = (
     *("reporting_level", "evaluators", "word_limit", "minutes_limit", "meeting_name", "leadership_remarks"),
     *("invited", "scale", "announce", "stages", "demanded", "use_of_result", "commends"),
 )
-_ELSEWHERE = {Kind.GRADING, Kind.WARNINGS}  # they have a page of their own
+_ELSEWHERE = {ParameterKind.GRADING, ParameterKind.WARNINGS}  # they have a page of their own
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,7 +14,7 @@ from documents.forms.fields import NumberField
 from documents.forms.limits import LongTextField
 from documents.numerals import read_numeral
 from evaluation.base.core.wording import join_words
-from evaluation.cycle.plan.kinds import BASES, OPERATORS, POOR_WHEN, Kind, Parameter
+from evaluation.cycle.plan.kinds import BASES, OPERATORS, POOR_WHEN, Parameter, ParameterKind
 from evaluation.cycle.plan.parameters import PARAMETERS
 
 Fields = list[tuple[str, forms.Field]]
@@ -129,14 +129,14 @@ def _share(_parameter: Parameter, facts: dict[str, Any]) -> forms.Field:
     return ShareField(required=False, max_length=12, **{**facts, "initial": shown})
 
 
-_SINGLE: dict[Kind, Callable[[Parameter, dict[str, Any]], forms.Field]] = {
-    Kind.NUMBER: lambda _parameter, facts: NumberField(min_value=0, max_value=_LARGEST, **facts),
-    Kind.SHARE: _share,
-    Kind.SWITCH: lambda _parameter, facts: forms.BooleanField(required=False, **facts),
-    Kind.ONE_OF: lambda parameter, facts: forms.ChoiceField(choices=list(parameter.choices.items()), **facts),
-    Kind.SOME_OF: _some_of,
-    Kind.GRADES: lambda _parameter, facts: GradesField(**facts),
-    Kind.WORKING_DAYS: lambda _parameter, facts: DaysField(required=False, max_length=40, **facts),
+_SINGLE: dict[ParameterKind, Callable[[Parameter, dict[str, Any]], forms.Field]] = {
+    ParameterKind.NUMBER: lambda _parameter, facts: NumberField(min_value=0, max_value=_LARGEST, **facts),
+    ParameterKind.SHARE: _share,
+    ParameterKind.SWITCH: lambda _parameter, facts: forms.BooleanField(required=False, **facts),
+    ParameterKind.ONE_OF: lambda parameter, facts: forms.ChoiceField(choices=list(parameter.choices.items()), **facts),
+    ParameterKind.SOME_OF: _some_of,
+    ParameterKind.GRADES: lambda _parameter, facts: GradesField(**facts),
+    ParameterKind.WORKING_DAYS: lambda _parameter, facts: DaysField(required=False, max_length=40, **facts),
 }
 
 
@@ -179,9 +179,9 @@ def _retention(value: Any) -> Fields:
     ]
 
 
-_COMPOSED: dict[Kind, Callable[[Any], Fields]] = {
-    Kind.THRESHOLD: _threshold,
-    Kind.POOR_VOTES: _poor_votes,
-    Kind.COVERAGE: _coverage,
-    Kind.RETENTION: _retention,
+_COMPOSED: dict[ParameterKind, Callable[[Any], Fields]] = {
+    ParameterKind.THRESHOLD: _threshold,
+    ParameterKind.POOR_VOTES: _poor_votes,
+    ParameterKind.COVERAGE: _coverage,
+    ParameterKind.RETENTION: _retention,
 }

@@ -14,7 +14,7 @@ from documents.forms.limits import WHOLE_TEXT, LongTextField
 from documents.templates.blanks import Blank, Line, text_with_blanks
 from evaluation.cycle.plan.forms.drawing_up import DetailsForm
 from evaluation.cycle.plan.forms.rules import RulesForm, VersionForm
-from evaluation.cycle.plan.kinds import Kind
+from evaluation.cycle.plan.kinds import ParameterKind
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.scheme import implementation_plan, schedule_row, with_own_rows
 from evaluation.cycle.plan.parameters import PARAMETERS
@@ -81,10 +81,10 @@ class WritingForm(DetailsForm, WithoutBasis):
             },
         )
         for key in self.keys:
-            if PARAMETERS[key].kind == Kind.NUMBER:  # 0 and an empty field are the same
+            if PARAMETERS[key].kind == ParameterKind.NUMBER:  # 0 and an empty field are the same
                 self.fields[key].required = False
                 self.fields[key].initial = self.fields[key].initial or None
-            if PARAMETERS[key].kind == Kind.TEXT:
+            if PARAMETERS[key].kind == ParameterKind.TEXT:
                 length = len(self.fields[key].initial)
                 short = TextInput({"size": 2 * max(length, SHORTEST) + 1})  # a Chinese sign is two wide
                 long = Textarea({"rows": 1 + length // IN_A_LINE})
@@ -95,9 +95,9 @@ class WritingForm(DetailsForm, WithoutBasis):
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()
         for key in self.keys:
-            if PARAMETERS[key].kind == Kind.NUMBER and key not in self.errors:
+            if PARAMETERS[key].kind == ParameterKind.NUMBER and key not in self.errors:
                 cleaned[key] = cleaned[key] or 0
-            if PARAMETERS[key].kind == Kind.TEXT and key not in self.errors:
+            if PARAMETERS[key].kind == ParameterKind.TEXT and key not in self.errors:
                 cleaned[key] = "".join(cleaned[key].splitlines())
         return cleaned
 

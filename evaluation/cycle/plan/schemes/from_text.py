@@ -9,7 +9,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from evaluation.cycle.plan.kinds import Kind
+from evaluation.cycle.plan.kinds import ParameterKind
 from evaluation.cycle.plan.parameters import PARAMETERS
 from evaluation.cycle.plan.recognition import Fact, Recognised, StageDays, basis_of, recognise
 from evaluation.cycle.plan.schemes.rescheduling import in_order
@@ -20,14 +20,14 @@ from evaluation.cycle.plan.states import Process, Source, Stage
 A_YEAR = 2025  # in which days are read that any year can take over
 # kinds that may be empty if the text omits them; the others always need a value
 _MAY_BE_SILENT = {
-    Kind.TEXT,
-    Kind.NUMBER,
-    Kind.SHARE,
-    Kind.SWITCH,
-    Kind.SOME_OF,
-    Kind.COVERAGE,
-    Kind.GRADING,
-    Kind.WARNINGS,
+    ParameterKind.TEXT,
+    ParameterKind.NUMBER,
+    ParameterKind.SHARE,
+    ParameterKind.SWITCH,
+    ParameterKind.SOME_OF,
+    ParameterKind.COVERAGE,
+    ParameterKind.GRADING,
+    ParameterKind.WARNINGS,
 }
 _NEVER_ASSUMED = ("approved_by", "report_to")  # bodies that the shipped schemes name
 

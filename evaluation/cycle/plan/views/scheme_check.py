@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from evaluation.base.core.wording import join_clauses, labelled
 from evaluation.cycle.plan.forms.confirming import OF_RECORD, SHOWN, ConfirmForm, Line
 from evaluation.cycle.plan.forms.parameter_fields import listed
-from evaluation.cycle.plan.kinds import Kind, Section
+from evaluation.cycle.plan.kinds import ParameterKind, Section
 from evaluation.cycle.plan.models import OwnStep
 from evaluation.cycle.plan.own_steps.declaring import own_steps_of
 from evaluation.cycle.plan.parameters import PARAMETERS
@@ -191,7 +191,7 @@ class SchemeCheck:
         if line.key in _IN_BRIEF:
             brief = _IN_BRIEF[line.key]
             return brief % line.words.rstrip("。.") if brief and value else ""
-        if PARAMETERS[line.key].kind == Kind.SWITCH and value:
+        if PARAMETERS[line.key].kind == ParameterKind.SWITCH and value:
             return line.label
         return labelled(line.label, line.words.rstrip("。.")) if line.sentences else ""
 

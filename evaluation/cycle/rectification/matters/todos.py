@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind, Reminders, Subject, Who
+from evaluation.base.core.todos import Reminders, Subject, TodoKind, Who
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.opinion.models import Opinion
@@ -23,10 +23,10 @@ from evaluation.cycle.rectification.models import PlanOfMatters, PublicMatter
 from evaluation.cycle.rectification.states import MatterState
 from evaluation.cycle.result.models import VoterRemark
 
-HAND_OVER = Kind(
+HAND_OVER = TodoKind(
     "matters.hand_over", _("Assign public matters to units"), "matters_sheet", (transitions.HAND_OVER.name,)
 )
-FOLLOW = Kind("matters.follow", _("Get and record the unit's reply"), "matters_sheet", (transitions.REPLY.name,))
+FOLLOW = TodoKind("matters.follow", _("Get and record the unit's reply"), "matters_sheet", (transitions.REPLY.name,))
 _PERIOD = "matters of "
 _OFFICE = Who(Role.ORGANISER)
 

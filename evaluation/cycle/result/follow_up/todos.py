@@ -9,7 +9,7 @@ from django.db.models import prefetch_related_objects
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind
+from evaluation.base.core.todos import TodoKind
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Participation, Stage
@@ -20,9 +20,9 @@ from evaluation.cycle.result.grading.poor_results import with_poor_result
 from evaluation.cycle.result.second_report.queries import has_second_reports, owing_second_report, second_report_due
 from evaluation.cycle.result.second_report.transitions import SET_UP, WAIVE
 
-TALK = Kind("outcome.talk", _("Poor result: talk with the deputy and record it"), "talks", (RECORD_TALK.name,))
-DECIDE = Kind("outcome.decide", _("Poor result: decide what follows"), "talks", (RECORD_TALK.name,))
-SECOND_REPORT = Kind(
+TALK = TodoKind("outcome.talk", _("Poor result: talk with the deputy and record it"), "talks", (RECORD_TALK.name,))
+DECIDE = TodoKind("outcome.decide", _("Poor result: decide what follows"), "talks", (RECORD_TALK.name,))
+SECOND_REPORT = TodoKind(
     "outcome.second_report", _("Poor result: set up the second report"), "second_report", (SET_UP.name, WAIVE.name)
 )
 KINDS = (TALK, DECIDE, SECOND_REPORT)

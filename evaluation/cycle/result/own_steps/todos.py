@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
-from evaluation.base.core.todos import Kind, Reminders, Subject, Who
+from evaluation.base.core.todos import Reminders, Subject, TodoKind, Who
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import OwnStep, Plan
 from evaluation.cycle.plan.own_steps.declaring import order_of, own_steps_of
@@ -22,7 +22,7 @@ from evaluation.cycle.plan.todos import period_of, plan_reminders
 from evaluation.cycle.result.own_steps.parts import open_parts
 from evaluation.cycle.result.own_steps.transitions import RECORD_STEP
 
-RECORD = Kind("own_step.record", _("Record a step of the plan"), "own_step", (RECORD_STEP.name,))
+RECORD = TodoKind("own_step.record", _("Record a step of the plan"), "own_step", (RECORD_STEP.name,))
 _PERIOD = "steps of "
 
 

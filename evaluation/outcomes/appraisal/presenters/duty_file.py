@@ -36,7 +36,7 @@ from evaluation.outcomes.points.models import Entry
 from evaluation.outcomes.points.rules import BASE, Line
 from evaluation.outcomes.points.states import SetAside
 from evaluation.outcomes.points.wording import LIMITS, number, with_quantity
-from evaluation.work.duty.kinds import Kind, Part
+from evaluation.work.duty.kinds import DutyKind, Part
 from evaluation.work.duty.models import Attendance, Record
 from evaluation.work.duty.queries import Fact, attended, facts_of
 from evaluation.work.duty.states import THERE, ActivityState, Answer, Origin, Presence
@@ -44,7 +44,7 @@ from evaluation.work.suggestion.queries import PLANNED_WITHOUT_DAY
 from evaluation.work.suggestion.queries import visible_to as suggestions_visible_to
 from evaluation.work.suggestion.states import State as SuggestionState
 
-PROPOSALS = (Kind.SUGGESTION, Kind.MOTION)
+PROPOSALS = (DutyKind.SUGGESTION, DutyKind.MOTION)
 
 
 @dataclass
@@ -128,7 +128,7 @@ class DutyFile:
     def _name_of_kind(self, day: date, kind: str, role: str = "") -> str:
         """What that year's points table calls it, if it has an item to itself."""
         line = self._lines(day.year, kind, "", Origin.LEDGER, role)
-        return line.title if line and line.counts == (kind,) and kind != Kind.OTHER else str(Kind(kind).label)
+        return line.title if line and line.counts == (kind,) and kind != DutyKind.OTHER else str(DutyKind(kind).label)
 
     def _name_of(self, fact: Fact) -> str:
         if line := self._line_of(fact):
@@ -149,7 +149,7 @@ class DutyFile:
                 continue
             if fact.kind not in APART:
                 work[of_year.year, self._name_of(fact)].append(fact)
-            elif fact.kind == Kind.HONOUR:
+            elif fact.kind == DutyKind.HONOUR:
                 of_year.honours.append(_with_quantity(fact))
                 of_year.untitled_honours += fact.quantity - 1
             elif fact.kind in PROPOSALS:
@@ -205,12 +205,14 @@ class DutyFile:
             reason = set_aside.get(f"attendance:{pk}") or set_aside.get(f"attendance:{pk}:absent", "")
             words = self._scored(title, f"attendance:{pk}", marks.get(presence, ""), reason)
             day = timezone.localdate(begins)
-            rows.append((day, self._name_of_kind(day, kind) if presence in THERE else str(Kind(kind).label), words, ""))
+            rows.append(
+                (day, self._name_of_kind(day, kind) if presence in THERE else str(DutyKind(kind).label), words, "")
+            )
         rows += [
             (fact.day, self._name_of(fact), words, _period_of(fact))
             for fact, why in self._judged
             # what is listed apart stands here too if the points table has it, so that the lines add up
-            if fact.kind not in APART or (fact.kind != Kind.BREACH and self._scores[fact.key].limits)
+            if fact.kind not in APART or (fact.kind != DutyKind.BREACH and self._scores[fact.key].limits)
             if (words := self._told(fact, why))
         ]
         return [

@@ -42,7 +42,7 @@ from evaluation.work.station.states import WAITING
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.queries import STILL_OPEN, RuleBook, listed
 from evaluation.work.suggestion.queries import visible_to as suggestions_visible_to
-from evaluation.work.suggestion.states import Kind, State
+from evaluation.work.suggestion.states import State, SuggestionKind
 from evaluation.work.suggestion.tables import SuggestionsTable
 
 
@@ -180,7 +180,7 @@ class TermChange:
             due, state = table.render_due(case), table.value_state(case, case.get_state_display())
             yield [
                 table.render_first_signer(case, case.first_signer),
-                str(Kind(case.kind).label),
+                str(SuggestionKind(case.kind).label),
                 case.title,
                 planned if case.is_planned else state,
                 due,

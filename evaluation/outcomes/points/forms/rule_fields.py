@@ -12,7 +12,7 @@ from documents.forms.fields import DecimalNumberField, NumberField
 from documents.forms.seen import key_row
 from evaluation.outcomes.points.rules import CO_SIGNER, LEAD, Band, Line, highest_first
 from evaluation.outcomes.points.wording import ONCE, UNITS
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 
 ONCE_CHOICES = [("", _("every time")), *ONCE.items()]
 MORE_BANDS = 3  # empty rows
@@ -79,10 +79,10 @@ def rare_line_fields() -> Fields:
 def kinds_field(line: Line) -> forms.MultipleChoiceField:
     return forms.MultipleChoiceField(
         label=_("Records that it counts"),
-        choices=Kind.choices,
+        choices=DutyKind.choices,
         required=False,
         widget=forms.CheckboxSelectMultiple,
-        initial=[kind for kind in line.counts if kind in Kind.values],
+        initial=[kind for kind in line.counts if kind in DutyKind.values],
     )
 
 

@@ -38,7 +38,7 @@ from evaluation.outcomes.points.reach import KINDS, dead_lines
 from evaluation.outcomes.points.rules import ZERO, Heading, Line, Table
 from evaluation.outcomes.points.wording import ORIGINS, number, words_of
 from evaluation.work.duty.forms import READERS_OF_RECORDS
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.records.mandates import MandatesByName
 
 BLANK = {"once": None, "least": 0, "expected": 0, "per_extra": ZERO, "per_missing": ZERO}  # what an empty field means
@@ -85,7 +85,7 @@ class RulesForm(forms.Form):
     new_title = forms.CharField(label=_("Wording in your rules"), max_length=60, required=False)
     new_points = points_field(_("Points"), required=False)
     new_unit = unit_field()
-    new_kind = forms.ChoiceField(label=_("What counts"), choices=[("", "—"), *Kind.choices], required=False)
+    new_kind = forms.ChoiceField(label=_("What counts"), choices=[("", "—"), *DutyKind.choices], required=False)
     new_role = role_field()
     new_heading = forms.CharField(label=_("Points category"), max_length=40, required=False)
     new_category = forms.CharField(label=_("Or a new category"), max_length=40, required=False)
@@ -210,7 +210,7 @@ class RulesForm(forms.Form):
     def _new(self, typed: dict[str, Any]) -> Line:
         """Duty records keep the code of a line that was entered by hand, so it must never come to mean another."""
         kind, taken = typed["new_kind"], {line.code for line in self.rules.lines}
-        title = typed["new_title"] or str(Kind(kind).label)
+        title = typed["new_title"] or str(DutyKind(kind).label)
         stem = kind if kind and not typed["new_by_hand"] else f"own_{hashlib.sha256(title.encode()).hexdigest()[:8]}"
         code = next(
             code for turn in range(1, len(taken) + 2) if (code := f"{stem}{turn if turn > 1 else ''}") not in taken

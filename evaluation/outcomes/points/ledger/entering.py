@@ -16,7 +16,7 @@ from evaluation.outcomes.points.models import LedgerImport, SourceChoice
 from evaluation.outcomes.points.reach import KINDS
 from evaluation.outcomes.points.rules import CO_SIGNER, LEAD, Line, Table
 from evaluation.outcomes.points.schemes import presets
-from evaluation.work.duty.kinds import OPENING_ITEM, Kind, Part
+from evaluation.work.duty.kinds import OPENING_ITEM, DutyKind, Part
 from evaluation.work.duty.models import Decision, Record
 from evaluation.work.duty.queries import Fact
 from evaluation.work.duty.records.adding import month_of
@@ -87,7 +87,7 @@ class Replaced(TypedDict):
 
 def meaning_of(table: Table, line: Line, role: str = "", written: str = "") -> Meaning:
     """The record names the line only where its kind would not lead there, so that a later table can count it too."""
-    kinds = [kind for kind in line.counts if kind in KINDS] or [Kind.OTHER.value]
+    kinds = [kind for kind in line.counts if kind in KINDS] or [DutyKind.OTHER.value]
     exact = (named.code for other in presets().values() if (named := other.named(written)))
     kind, role = next((code for code in exact if code in kinds), kinds[0]), role or line.role
     counted_by = table.counting(kind, role)

@@ -14,7 +14,7 @@ from evaluation.outcomes.points.rules import (
     Line,
     Table,
 )
-from evaluation.work.duty.kinds import Kind, Part
+from evaluation.work.duty.kinds import DutyKind, Part
 from evaluation.work.duty.queries import Fact
 
 ROLES = {Part.LEAD: LEAD, Part.CO_SIGNER: CO_SIGNER}  # the role names used in points tables
@@ -47,10 +47,10 @@ class Items:
     def _line_and_role(self, fact: Fact) -> tuple[Line | None, str]:
         role = fact.role or (ROLES.get(Part(fact.part), "") if fact.part else "")
         line = self.by_code.get(fact.item)
-        if line is None and not (fact.item and fact.kind == Kind.OTHER):
+        if line is None and not (fact.item and fact.kind == DutyKind.OTHER):
             line = self._counting(fact.kind, role)
-        if line is None and fact.kind == Kind.SESSION_LEAVE:
-            session = self._counting(Kind.SESSION, "")
+        if line is None and fact.kind == DutyKind.SESSION_LEAVE:
+            session = self._counting(DutyKind.SESSION, "")
             return session if session and ON_LEAVE in session.by_role else None, ON_LEAVE
         return line, role
 
@@ -59,7 +59,7 @@ def quantity_of(fact: Fact, line: Line) -> Decimal:
     """Return the quantity in the line's unit. A ledger states it so; an attendance has the length of its activity."""
     if fact.amount is not None:
         return fact.amount
-    if line.unit == "item" and fact.opinions and Kind.OPINION_COLLECTED in line.counts:
+    if line.unit == "item" and fact.opinions and DutyKind.OPINION_COLLECTED in line.counts:
         return Decimal(fact.opinions)
     if line.unit == "day" and fact.key.startswith("attendance:"):
         return Decimal(fact.half_days) / 2

@@ -8,7 +8,7 @@ from evaluation.base.roster.seats.reported import Origin, Report, reports_of
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import IN_FORCE, Participation
 from evaluation.outcomes.points.models import MeetingsOnlyYear
-from evaluation.work.duty.kinds import OPENING_ITEM, Kind
+from evaluation.work.duty.kinds import OPENING_ITEM, DutyKind
 from evaluation.work.duty.queries import Fact
 from evaluation.work.duty.states import Origin as RecordOrigin
 
@@ -42,7 +42,7 @@ def reports_given(
     if reports != at_meetings and MeetingsOnlyYear.objects.filter(congress=congress_id, year=year).exists():
         reports = at_meetings
     asked = set(mandates)
-    records = [fact for fact in recorded if fact.kind == Kind.REPORT_TO_VOTERS and not fact.is_imported]
+    records = [fact for fact in recorded if fact.kind == DutyKind.REPORT_TO_VOTERS and not fact.is_imported]
     with_record: set[tuple[int, date | None]] = {(fact.mandate_id, None) for fact in records}
     with_record |= {(fact.mandate_id, fact.day) for fact in records if fact.origin != RecordOrigin.LEDGER}
     with_total = {fact.mandate_id for fact in recorded if fact.item == OPENING_ITEM}
@@ -59,4 +59,4 @@ def _fact(report: Report, day: date | None) -> Fact:
     """A report without a day counts from the start of its year."""
     key = f"{REPORTED if report.origin == Origin.HELD else report.origin}:{report.row_id}"
     counts_on, title = (day, TITLE) if day else (date(report.year, 1, 1), UNDATED)
-    return Fact(key, report.mandate_id, Kind.REPORT_TO_VOTERS, counts_on, title, origin=REPORTED)
+    return Fact(key, report.mandate_id, DutyKind.REPORT_TO_VOTERS, counts_on, title, origin=REPORTED)

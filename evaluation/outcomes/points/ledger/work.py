@@ -9,12 +9,12 @@ from django.db.models import QuerySet
 from evaluation.base.roster.models import Congress
 from evaluation.outcomes.points.queries import table_of
 from evaluation.outcomes.points.rules import Line, Table
-from evaluation.work.duty.kinds import OPENING_ITEM, SIGNED, Kind
+from evaluation.work.duty.kinds import OPENING_ITEM, SIGNED, DutyKind
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.queries import WITHOUT_SEAT, Fact
 from evaluation.work.duty.states import Origin, RecordState
 
-APART = (*SIGNED, Kind.HONOUR, Kind.BREACH)  # listed by themselves, or no work
+APART = (*SIGNED, DutyKind.HONOUR, DutyKind.BREACH)  # listed by themselves, or no work
 
 
 def verified_records(records: QuerySet[Record]) -> QuerySet[Record]:
@@ -42,4 +42,4 @@ def work_by_name(congress: Congress, facts: Iterable[Fact]) -> Counter[str]:
     line_of = ledger_lines(congress)
     work = (fact for fact in facts if fact.kind not in APART)
     lines = ((line_of(fact.day.year, fact.kind, fact.item, fact.origin), fact.kind) for fact in work)
-    return Counter(line.title if line else str(Kind(kind).label) for line, kind in lines)
+    return Counter(line.title if line else str(DutyKind(kind).label) for line, kind in lines)

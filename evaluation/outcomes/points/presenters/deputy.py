@@ -26,7 +26,7 @@ from evaluation.outcomes.points.presenters.years import YearTab, year_label
 from evaluation.outcomes.points.queries import addresses_of, duty_years, scores_of, table_of
 from evaluation.outcomes.points.rules import BASE, OPENING, TOTALS_ALONE, ZERO, Table
 from evaluation.outcomes.points.wording import LIMITS, number, with_quantity, words_of
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.models import DutyYear, Record
 from evaluation.work.duty.states import Origin
 
@@ -167,7 +167,7 @@ class DeputyPage:
         return [
             {
                 "title": fact.title,
-                "kind": Kind(fact.kind).label,
+                "kind": DutyKind(fact.kind).label,
                 "day": fact.day,
                 "link": self.links.get(":".join(fact.key.split(":")[:2]), ""),
             }

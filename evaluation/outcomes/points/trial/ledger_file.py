@@ -16,7 +16,7 @@ from evaluation.outcomes.points.counting import WORTHLESS, Entry
 from evaluation.outcomes.points.ledger.titles import PERIOD, TIMES, subjects_in
 from evaluation.outcomes.points.rules import Table
 from evaluation.outcomes.points.schemes import line_for, presets
-from evaluation.work.duty.kinds import ACTIVITY_WORDS, Kind
+from evaluation.work.duty.kinds import ACTIVITY_WORDS, DutyKind
 
 if TYPE_CHECKING:
     from datetime import date
@@ -137,13 +137,13 @@ def _complete(reader: ListReader, table: Table | None) -> None:
 def _likely_item(table: Table, written: str) -> str:
     """Only where the words say that somebody took part in one kind of activity, or made a suggestion."""
     if re.match("提[出交](?:代表)?建议[《“:：]", written):
-        return line.title if (line := table.counting(Kind.SUGGESTION)) else ""
+        return line.title if (line := table.counting(DutyKind.SUGGESTION)) else ""
     kinds = _kinds_in(written)
     lines = [table.counting(kind) for kind in kinds if not re.search(_NOT_TAKING_PART, written)]
     return lines[0].title if lines and lines[0] and lines.count(lines[0]) == len(lines) else ""
 
 
-def _kinds_in(written: str) -> list[Kind]:
+def _kinds_in(written: str) -> list[DutyKind]:
     return [kind for kind, words in ACTIVITY_WORDS.items() if re.search(words, written)]
 
 

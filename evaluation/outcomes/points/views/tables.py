@@ -27,7 +27,7 @@ from evaluation.outcomes.points.queries import draft_of, table_of
 from evaluation.outcomes.points.schemes import presets
 from evaluation.outcomes.points.states import TableState
 from evaluation.outcomes.points.transitions import ADOPT, DISCARD, DRAW_UP, EDIT
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 
 
 def _table(request: MemberRequest, code: str) -> PointsTable:
@@ -85,7 +85,7 @@ def edit_points(request: MemberRequest, code: str) -> HttpResponse:
         partial(actions.edit_table, table=table),
         RulesForm(posted(request), rules=table.rules, lock_version=table.lock_version),
         template="points/edit_table.html",
-        facts={"table": table, "kinds": [(kind.value, str(kind.label)) for kind in Kind]},
+        facts={"table": table, "kinds": [(kind.value, str(kind.label)) for kind in DutyKind]},
         message=_("Points table saved."),
         then=redirect(then),
     )

@@ -14,7 +14,7 @@ from evaluation.cycle.archive.forms.sections import LONGEST_LINE
 from evaluation.cycle.archive.letters.issuing import make_draft
 from evaluation.cycle.archive.views.sections import paper_to_write
 from evaluation.outcomes.public import actions
-from evaluation.outcomes.public.states import Kind
+from evaluation.outcomes.public.states import ArticleKind
 from evaluation.outcomes.public.transitions import WRITE
 
 
@@ -36,7 +36,7 @@ def brief_as_news(request: MemberRequest, code: str, key: str) -> HttpResponse:
             article = actions.write_article(
                 congress=by.congress,
                 by=by,
-                kind=Kind.NEWS,
+                kind=ArticleKind.NEWS,
                 title=title,
                 text=brief.text,
                 index_number="",

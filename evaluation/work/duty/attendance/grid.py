@@ -17,7 +17,7 @@ from evaluation.base.table_reader.sheets import Cells
 from evaluation.work.duty.attendance.sheet import ATTENDANCE, CHOICES
 from evaluation.work.duty.attendance.text import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.work.duty.attendance.words import LEAVE, Entry, entry_in, legend_in
-from evaluation.work.duty.kinds import ACTIVITY_WORDS, Kind
+from evaluation.work.duty.kinds import ACTIVITY_WORDS, DutyKind
 
 NOT_INVITED = "未邀请"
 NAME = ATTENDANCE.columns[0]
@@ -44,7 +44,7 @@ class Event:
     last: date | None
 
     @property
-    def kind(self) -> Kind | None:
+    def kind(self) -> DutyKind | None:
         return next((kind for kind, words in KINDS.items() if re.search(words, self.title)), None)
 
 

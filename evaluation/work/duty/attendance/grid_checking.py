@@ -22,7 +22,7 @@ from evaluation.work.duty.attendance.grid import Event, GridCell
 from evaluation.work.duty.attendance.near_days import OTHER, days_near, is_same, span_of_activity
 from evaluation.work.duty.attendance.seating import in_office
 from evaluation.work.duty.attendance.text import Mark
-from evaluation.work.duty.kinds import ACTIVITIES, Kind
+from evaluation.work.duty.kinds import ACTIVITIES, DutyKind
 from evaluation.work.duty.models import Activity, Attendance
 from evaluation.work.duty.records.mandates import MandatesByName
 from evaluation.work.duty.states import THERE, ActivityState, Answer, Presence
@@ -187,7 +187,7 @@ class GridCheck:
         event, activity = column.event, column.activity
         about = {
             "title": activity.title if activity else event.title,
-            "kind": Kind(column.kind).label,
+            "kind": DutyKind(column.kind).label,
             "day": date_format(self.known[activity] if activity else column.first),
             "invited": len(column.marks),
             "came": sum(mark.presence in THERE for mark in column.marks.values()),

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from django.utils import timezone
 
 from evaluation.base.table_reader.findings import Findings
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.models import Activity
 
 SAME, OTHER = "同一次活动", "另一次活动"
@@ -18,7 +18,7 @@ def span_of_activity(activity: Activity) -> tuple[date, date]:
 
 def days_near(kind: str, first: date, last: date) -> list[date]:
     """The other days of the same year under which a file may list this activity."""
-    apart = DAYS_APART_OF_SESSIONS if kind == Kind.SESSION else DAYS_APART
+    apart = DAYS_APART_OF_SESSIONS if kind == DutyKind.SESSION else DAYS_APART
     days = (first + timedelta(offset) for offset in range(-apart, (last - first).days + apart + 1) if offset)
     return [day for day in days if day.year == first.year]
 

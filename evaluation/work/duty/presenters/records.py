@@ -18,7 +18,7 @@ from evaluation.base.core.recording import (
 from evaluation.base.core.transitions import allowed, may_record
 from evaluation.base.roster.models import Membership
 from evaluation.work.duty.hooks import WHY_NOT_COUNTED
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.models import Attendance, Record
 from evaluation.work.duty.queries import attended_by, facts_of, invitations_of, records_visible_to
 from evaluation.work.duty.records.own_lines import ClaimableLine, claimable_lines
@@ -116,7 +116,7 @@ class MyDuty:
             activity = one.activity
             url = reverse("activity", args=[activity.code])
             day = timezone.localdate(activity.begins_at)
-            yield Line(day, activity.title, Kind(activity.kind).label, url, *state_of(one))
+            yield Line(day, activity.title, DutyKind(activity.kind).label, url, *state_of(one))
 
     def _of_records(self, months: list[int]) -> Iterator[Line]:
         records = self.records.filter(day__month__in=months)
@@ -124,7 +124,7 @@ class MyDuty:
         for record in records:
             state = RecordState.NOT_COUNTED if f"record:{record.pk}" in set_aside else RecordState(record.state)
             url = reverse("record", args=[record.code])
-            yield Line(record.day, record.title, Kind(record.kind).label, url, MARKS[state], state.label)
+            yield Line(record.day, record.title, DutyKind(record.kind).label, url, MARKS[state], state.label)
 
 
 def _why_not_counted(congress_id: int, records: QuerySet[Record]) -> dict[str, str]:

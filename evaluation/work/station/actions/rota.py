@@ -20,7 +20,7 @@ from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.seats.holding import holds_seat
 from evaluation.work.duty.actions.activities import plan_activity
 from evaluation.work.duty.actions.attendance import record_attendance
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.models import Activity
 from evaluation.work.duty.states import ActivityState, Presence
 from evaluation.work.station.errors import NobodyAssigned, NoReception, NothingToAnnounce, ReceptionNotRecorded
@@ -108,7 +108,7 @@ def _plan(station: Station, day: date, begins: time, ends: time, deputies: list[
     return plan_activity(
         congress=station.congress,
         by=system_membership(station.congress),
-        kind=Kind.STATION_DUTY,
+        kind=DutyKind.STATION_DUTY,
         title=f"{station.name}代表接待日",
         place=station.address,
         notes="",

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from evaluation.base.core.calendar import working_days_from
 from evaluation.base.roster.seats.terms import counted_in
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.models import Attendance, Record
 from evaluation.work.duty.states import THERE, ActivityState, RecordState
 from evaluation.work.station.concerns.sums import SUMS, of_year
@@ -22,10 +22,10 @@ from evaluation.work.station.ratings.stars import Line, Share, points_of, scheme
 from evaluation.work.station.states import WAITING
 
 DEEDS = {  # line → the kinds of duty records that count for it
-    "training": (Kind.TRAINING, Kind.STUDY_NOTE),
-    "visit_voters": (Kind.VISIT_VOTERS,),
-    "inspection": (Kind.INSPECTION, Kind.RESEARCH, Kind.LAW_CHECK),
-    "report_to_voters": (Kind.REPORT_TO_VOTERS,),
+    "training": (DutyKind.TRAINING, DutyKind.STUDY_NOTE),
+    "visit_voters": (DutyKind.VISIT_VOTERS,),
+    "inspection": (DutyKind.INSPECTION, DutyKind.RESEARCH, DutyKind.LAW_CHECK),
+    "report_to_voters": (DutyKind.REPORT_TO_VOTERS,),
 }
 Shares = dict[str, Share]
 Books = dict[int, RuleBook]  # station → its congress's rules

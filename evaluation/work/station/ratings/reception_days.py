@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import DateField, Exists, F, OuterRef, Q, QuerySet, TextField, Value
 from django.db.models.functions import Cast, Concat, TruncDate
 
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.models import Attendance, Record
 from evaluation.work.duty.states import THERE, ActivityState, RecordState
 from evaluation.work.station.models import Reception, Station
@@ -32,13 +32,13 @@ def reception_days(stations: Iterable[int], year: int, which: Q | None = None) -
     ids = stations if isinstance(stations, QuerySet) else list(stations)
     rota = Reception.objects.filter(which or Q(), station__in=ids, activity__begins_at__year=year).order_by()
     came = Attendance.objects.filter(
-        activity__kind=Kind.STATION_DUTY,
+        activity__kind=DutyKind.STATION_DUTY,
         activity__state=ActivityState.HELD,
         activity__reception=None,
         activity__begins_at__year=year,
         presence__in=THERE,
     )
-    did = Record.objects.filter(kind=Kind.STATION_DUTY, state=RecordState.VERIFIED, day__year=year)
+    did = Record.objects.filter(kind=DutyKind.STATION_DUTY, state=RecordState.VERIFIED, day__year=year)
     own = rota.values_list("station", TruncDate("activity__begins_at"), "activity__state", "announced_on", "pk")
     rows = own.union(
         _at_stations(came, ids, TruncDate("activity__begins_at"), Concat("activity__title", "activity__place")),

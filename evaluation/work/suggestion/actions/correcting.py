@@ -19,7 +19,7 @@ from evaluation.base.core.texts import clean_text
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Department, Mandate, Membership
 from evaluation.base.roster.saving.undoing import Removal
-from evaluation.work.duty.kinds import Kind, Part
+from evaluation.work.duty.kinds import DutyKind, Part
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.records import adding as records
 from evaluation.work.suggestion.actions.common import update_search_index
@@ -227,10 +227,12 @@ class _Corrector:
         sources = {key + mark for key in signers.values() for mark in ("", ":key")}
         credited = Record.objects.filter(source__in={*sources, *record_sources(suggestion)})
         self.removal.keep(credited)
-        kinds = [(Kind.SUGGESTION, "", saved.raised_on)]
+        kinds = [(DutyKind.SUGGESTION, "", saved.raised_on)]
         if saved.is_key:
-            day = credited.filter(kind=Kind.KEY_SUGGESTION).values_list("day", flat=True).first()
-            kinds.append((Kind.KEY_SUGGESTION, ":key", day if day and day != before.accepted_on else saved.accepted_on))
+            day = credited.filter(kind=DutyKind.KEY_SUGGESTION).values_list("day", flat=True).first()
+            kinds.append(
+                (DutyKind.KEY_SUGGESTION, ":key", day if day and day != before.accepted_on else saved.accepted_on)
+            )
         title = title_on_record(suggestion)
         due = [
             records.Automatic(

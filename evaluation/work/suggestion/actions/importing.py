@@ -35,7 +35,7 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Congress, Department, Deputy, Membership
 from evaluation.base.roster.saving.undoing import Removal
-from evaluation.work.duty.kinds import Kind, Part
+from evaluation.work.duty.kinds import DutyKind, Part
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.records import adding as records
 from evaluation.work.suggestion.actions.office import credit_key_signers
@@ -133,7 +133,7 @@ def _sign(saved: Saved, by: Membership) -> None:
     records.record_many(
         records.Automatic(
             signer.mandate,
-            Kind.SUGGESTION,
+            DutyKind.SUGGESTION,
             row.raised_on,
             signer.suggestion.title,
             source(signer),

@@ -10,14 +10,14 @@ from evaluation.base.core.recording import (
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Department, Membership
-from evaluation.work.duty.kinds import Kind as DutyKind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.records import adding as records
 from evaluation.work.suggestion.actions.common import departments, notify, occasion, signers
 from evaluation.work.suggestion.actions.ending import end_unanswered
 from evaluation.work.suggestion.actions.numbering import on_record, required_reason, take_number
 from evaluation.work.suggestion.actions.raisers import is_supported, source
 from evaluation.work.suggestion.models import Handling, Suggestion
-from evaluation.work.suggestion.states import LONGEST_TEXT, Decision, Kind, State
+from evaluation.work.suggestion.states import LONGEST_TEXT, Decision, State, SuggestionKind
 from evaluation.work.suggestion.transitions import ADVISE, CONCLUDE, DECIDE, REGISTER, TAKE_NAME_OFF
 from evaluation.work.suggestion.wording import A_SUGGESTION, DECIDED, FOR_YOU
 
@@ -59,7 +59,7 @@ def decide(
         required_reason(reason)
         records.take_back(source(one) for one in suggestion.signers.all())
         suggestion.handlings.all().delete()
-        suggestion.kind, suggestion.state, suggestion.was_motion = Kind.SUGGESTION, State.SUBMITTED, True
+        suggestion.kind, suggestion.state, suggestion.was_motion = SuggestionKind.SUGGESTION, State.SUBMITTED, True
         suggestion.series, suggestion.number, suggestion.accepted_on, session_ends = "", None, None, None
     else:
         suggestion.state = State.ON_AGENDA if decision == Decision.AGENDA else State.STUDIED

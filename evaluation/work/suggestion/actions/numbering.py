@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.undoing.reversals import given_reason
-from evaluation.work.duty.kinds import Kind, Part
+from evaluation.work.duty.kinds import DutyKind, Part
 from evaluation.work.duty.records import adding as records
 from evaluation.work.suggestion.actions.common import update_search_index
 from evaluation.work.suggestion.actions.raisers import source
@@ -38,7 +38,7 @@ def take_number(suggestion: Suggestion, series: str, number: int | None, day: da
     update_search_index(suggestion)
 
 
-def on_record(suggestion: Suggestion, kind: Kind) -> None:
+def on_record(suggestion: Suggestion, kind: DutyKind) -> None:
     """Add a duty record for each signer."""
     for signer in signers_of(suggestion):
         records.record(

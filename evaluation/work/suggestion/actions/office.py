@@ -19,7 +19,7 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_words, stored_day
 from evaluation.base.roster.models import Congress, Department, Membership
 from evaluation.base.roster.queries.people import system_membership
-from evaluation.work.duty.kinds import Kind, Part
+from evaluation.work.duty.kinds import DutyKind, Part
 from evaluation.work.duty.records import adding as records
 from evaluation.work.suggestion.actions.common import (
     check_delayed,
@@ -111,7 +111,7 @@ def accept(
     suggestion.is_confidential, suggestion.field = is_confidential, clean_text(field, 20)
     suggestion.save(update_fields=["is_confidential", "field"])
     take_number(suggestion, series, number, happened_on(by))
-    on_record(suggestion, Kind.SUGGESTION)
+    on_record(suggestion, DutyKind.SUGGESTION)
     return Logged(suggestion, {"number": suggestion.number})
 
 
@@ -249,7 +249,7 @@ def credit_key_signers(suggestion: Suggestion, day: date) -> None:
     for signer in signers_of(suggestion):
         records.record(
             mandate=signer.mandate,
-            kind=Kind.KEY_SUGGESTION,
+            kind=DutyKind.KEY_SUGGESTION,
             day=day,
             title=title_on_record(suggestion),
             source=f"{source(signer)}:key",

@@ -41,7 +41,7 @@ from evaluation.work.suggestion.models import Rating, Signer, Suggestion
 from evaluation.work.suggestion.privacy import without_voters_numbers
 from evaluation.work.suggestion.queries import open_promise, rules_of, signers_of
 from evaluation.work.suggestion.rules import motion_signers
-from evaluation.work.suggestion.states import LONGEST_TEXT, Kind, Satisfaction, State
+from evaluation.work.suggestion.states import LONGEST_TEXT, Satisfaction, State, SuggestionKind
 from evaluation.work.suggestion.transitions import EDIT, RATE, REOPEN, SIGN, SIGN_AS_DELEGATION, SUBMIT, WITHDRAW, WRITE
 from evaluation.work.suggestion.wording import TO_AGREE, TO_SIGN, WITHDRAWN
 
@@ -127,7 +127,7 @@ def submit(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
         suggestion.delegation = None
     suggestion.clock_from = happened_on(by)
     suggestion.save(update_fields=["clock_from", "delegation"])
-    if suggestion.kind == Kind.MOTION and not is_supported(suggestion):
+    if suggestion.kind == SuggestionKind.MOTION and not is_supported(suggestion):
         raise TooFewSigned(count=motion_signers(suggestion.congress.level))
     update_search_index(suggestion)
     return Logged(suggestion)

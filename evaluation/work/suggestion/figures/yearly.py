@@ -19,7 +19,7 @@ from evaluation.base.roster.models import Congress, Department
 from evaluation.work.suggestion.models import Handling, Rating, Reply, Signer, Suggestion
 from evaluation.work.suggestion.queries import PLANNED_WITHOUT_DAY
 from evaluation.work.suggestion.series import BETWEEN_MARK
-from evaluation.work.suggestion.states import Kind, Satisfaction, State, Supervision
+from evaluation.work.suggestion.states import Satisfaction, State, SuggestionKind, Supervision
 from evaluation.work.suggestion.wording import SYSTEM_WORDS
 
 # A page shows one section; documents include them all.
@@ -74,7 +74,7 @@ def system_of(department: str) -> str:
     return next((key for key, words in SYSTEMS if any(word in department for word in words)), "government")
 
 
-def accepted_in(congress: Congress, year: int, kind: Kind, path: str = "") -> Q:
+def accepted_in(congress: Congress, year: int, kind: SuggestionKind, path: str = "") -> Q:
     """Filter for suggestions accepted in the year and not withdrawn. `path` is the lookup prefix from another model:
     for thousands of rows, a join takes a third of the time of an ID list.
     """
@@ -104,7 +104,7 @@ class Figures:
     def __init__(self, congress: Congress, year: int) -> None:
         self.congress, self.year = congress, year
         self.accepted = partial(accepted_in, congress, year)
-        self.in_scope = partial(self.accepted, Kind.SUGGESTION)
+        self.in_scope = partial(self.accepted, SuggestionKind.SUGGESTION)
         self.suggestions = Suggestion.objects.filter(self.in_scope()).order_by()
 
     @cached_property
@@ -155,7 +155,7 @@ class Figures:
                 Line(_("Jointly"), counts["jointly"], self.total),
                 Line(_("By a delegation"), counts["by_delegation"], self.total),
                 Line(_("Raised as motions"), counts["from_motions"], self.total),
-                Line(_("Motions"), Suggestion.objects.filter(self.accepted(Kind.MOTION)).count()),
+                Line(_("Motions"), Suggestion.objects.filter(self.accepted(SuggestionKind.MOTION)).count()),
             ),
         )
         found = sorted(self.suggestions.values_list("field").annotate(Count("pk")), key=lambda one: (-one[1], one[0]))

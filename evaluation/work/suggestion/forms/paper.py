@@ -15,7 +15,7 @@ from evaluation.base.roster.seats.holding import seated
 from evaluation.work.suggestion.forms.fields import area
 from evaluation.work.suggestion.forms.writing import initial_of
 from evaluation.work.suggestion.models import Suggestion
-from evaluation.work.suggestion.states import Kind
+from evaluation.work.suggestion.states import SuggestionKind
 
 
 class PaperForm(forms.Form):
@@ -31,7 +31,10 @@ class PaperForm(forms.Form):
     )
     delegation = forms.BooleanField(label=_("Raised by the delegation, and signed by its leader"), required=False)
     kind = forms.ChoiceField(
-        label=_("Submission type"), choices=Kind.choices, initial=Kind.SUGGESTION, widget=forms.RadioSelect
+        label=_("Submission type"),
+        choices=SuggestionKind.choices,
+        initial=SuggestionKind.SUGGESTION,
+        widget=forms.RadioSelect,
     )
     title = forms.CharField(label=_("Title"), max_length=100)
     situation = area(

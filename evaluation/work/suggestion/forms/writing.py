@@ -14,12 +14,15 @@ from evaluation.base.roster.seats.holding import not_ended
 from evaluation.work.suggestion.forms.fields import MOST_PHOTOS, area
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.rules import motion_signers
-from evaluation.work.suggestion.states import Kind
+from evaluation.work.suggestion.states import SuggestionKind
 
 
 class SuggestionForm(forms.Form):
     kind = forms.ChoiceField(
-        label=_("Submission type"), choices=Kind.choices, initial=Kind.SUGGESTION, widget=forms.RadioSelect
+        label=_("Submission type"),
+        choices=SuggestionKind.choices,
+        initial=SuggestionKind.SUGGESTION,
+        widget=forms.RadioSelect,
     )
     title = forms.CharField(
         label=_("Title"),

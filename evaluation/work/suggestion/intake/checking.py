@@ -32,7 +32,7 @@ from evaluation.work.suggestion.intake.units import UnitNames
 from evaluation.work.suggestion.models import Intake, Signer, Suggestion
 from evaluation.work.suggestion.queries import RuleBook
 from evaluation.work.suggestion.series import BETWEEN_MARK, between_after
-from evaluation.work.suggestion.states import ACCEPTED, Kind, State, Supervision
+from evaluation.work.suggestion.states import ACCEPTED, State, SuggestionKind, Supervision
 
 WHO_SUPERVISES = "value:supervision:重点建议"
 _AT_THE_SESSION, _BETWEEN_SESSIONS = "大会期间", "闭会期间"
@@ -112,13 +112,15 @@ class ListCheck:
         self.own = set(Mandate.objects.filter(deputy__in=deputies_behind(by.user)).values_list("pk", flat=True))
         self.units = UnitNames(reading, by.congress_id)
         series = intake.series, between_after(intake.series)
-        same = Suggestion.objects.filter(congress=by.congress_id, kind=Kind.SUGGESTION, series__in=series)
+        same = Suggestion.objects.filter(congress=by.congress_id, kind=SuggestionKind.SUGGESTION, series__in=series)
         self.taken = {
             (each.term_id, each.number, each.series != intake.series): each
             for each in same.defer("situation", "proposal")
             if each.pk not in without
         }
-        others = Suggestion.objects.filter(congress=by.congress_id, kind=Kind.SUGGESTION).exclude(series__in=series)
+        others = Suggestion.objects.filter(congress=by.congress_id, kind=SuggestionKind.SUGGESTION).exclude(
+            series__in=series
+        )
         others = others.filter(title__in=[str(record.values["title"]) for record in reading.records])
         stored = others.values_list("number", "title", "made_at__year", "series")
         self._in_other_series = {(number, title, year): name for number, title, year, name in stored if number}

@@ -12,13 +12,15 @@ from evaluation.base.table_reader.records import Reading, Record
 from evaluation.work.suggestion.intake.columns import read_raisers
 from evaluation.work.suggestion.models import Intake, Signer, Suggestion
 from evaluation.work.suggestion.series import between_after
-from evaluation.work.suggestion.states import Kind
+from evaluation.work.suggestion.states import SuggestionKind
 
 
 def suggestions_on_record(reading: Reading, intake: Intake) -> Iterator[OnRecord]:
     """Yield the rows about suggestions of the session, each with the stored title, raisers and day."""
     series = intake.series, between_after(intake.series)
-    session = Suggestion.objects.filter(congress=intake.by.congress_id, kind=Kind.SUGGESTION, series__in=series)
+    session = Suggestion.objects.filter(
+        congress=intake.by.congress_id, kind=SuggestionKind.SUGGESTION, series__in=series
+    )
     raisers: dict[int, list[str]] = defaultdict(list)
     signers = Signer.objects.filter(suggestion__in=session, by_merger=False).select_related("mandate__deputy")
     for signer in signers.order_by("-leads", "mandate"):

@@ -31,7 +31,7 @@ from evaluation.base.roster.office import facts_of_office, staff_office_of
 from evaluation.work.suggestion.deadlines import due_on
 from evaluation.work.suggestion.models import Signer, Suggestion
 from evaluation.work.suggestion.queries import RuleBook, open_promise, signers_of
-from evaluation.work.suggestion.states import WITH_THE_DEPARTMENT, Kind, State
+from evaluation.work.suggestion.states import WITH_THE_DEPARTMENT, State, SuggestionKind
 
 NOT_ENTERED = ("（正文未录入，原件存人大机关。）",)
 
@@ -42,7 +42,7 @@ def suggestion_sheet(one: Suggestion) -> SuggestionSheet:
     return SuggestionSheet(
         **_about(one),
         made_on=_raised_on(one),
-        is_motion=one.kind == Kind.MOTION,
+        is_motion=one.kind == SuggestionKind.MOTION,
         wished=one.wished,
         situation=_paragraphs(one.situation) or missing,
         proposal=_paragraphs(one.proposal),

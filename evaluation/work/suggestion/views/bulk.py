@@ -43,7 +43,7 @@ class BulkRow:
     error: str = ""
 
 
-Step = Callable[..., object]
+RowAction = Callable[..., object]
 
 
 def _chosen(request: MemberRequest, *fields: str) -> set[int]:
@@ -52,7 +52,7 @@ def _chosen(request: MemberRequest, *fields: str) -> set[int]:
     return {int(match[1]) for match in named if match and match[2] in fields}
 
 
-def _run(request: MemberRequest, row: BulkRow, form: RowForm, shared: SharedForm, step: Step) -> str:
+def _run(request: MemberRequest, row: BulkRow, form: RowForm, shared: SharedForm, step: RowAction) -> str:
     """Returns why it was not done, or nothing."""
     if not form.is_valid():
         return " ".join(f"{field.label}：{error}" for field in form for error in field.errors)
@@ -74,7 +74,7 @@ def _answer(
     shared: SharedForm,
     chosen: set[int],
     rows: Callable[[set[int] | None], Iterable[BulkRow]],
-    step: tuple[type[RowForm], Step, str],
+    step: tuple[type[RowForm], RowAction, str],
 ) -> HttpResponse:
     """Do the chosen rows. Those that fail are shown again as they were typed, each with its reason.
 

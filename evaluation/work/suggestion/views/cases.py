@@ -39,12 +39,12 @@ from evaluation.work.suggestion.queries import (
     visible_to,
 )
 from evaluation.work.suggestion.recording import readers, reply_before_receipt
-from evaluation.work.suggestion.states import Kind
+from evaluation.work.suggestion.states import SuggestionKind
 from evaluation.work.suggestion.tables import SuggestionsTable
 from evaluation.work.suggestion.transitions import ANSWER, HAND_OVER, IMPORT, WRITE
 from evaluation.work.suggestion.views.moves import moves_for, offered
 
-TABS = {"over": ~STILL_OPEN, "key": ~Q(supervision=""), "motions": Q(kind=Kind.MOTION), "all": Q()}
+TABS = {"over": ~STILL_OPEN, "key": ~Q(supervision=""), "motions": Q(kind=SuggestionKind.MOTION), "all": Q()}
 
 
 @require_safe

@@ -22,7 +22,7 @@ from evaluation.cycle.meeting.errors import OthersNotCounted
 from evaluation.cycle.meeting.presenters.announcement import announcement_of
 from evaluation.cycle.meeting.presenters.outcome import outcomes_of, to_announce
 from evaluation.cycle.meeting.presenters.step_words import sentence
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.result.actions import announce_results, keep_results_private, make_results
 from evaluation.cycle.result.models import Result, VoterRemark
 from evaluation.cycle.result.papers.results import result_sheet
@@ -75,7 +75,7 @@ def added(first, **facts):
 )
 def test_the_chair_the_wall_and_the_papers_give_the_same_result(hall, clerk, spec, ballots, said):
     here = made(hall, spec).to_speeches().speak()
-    assert "逐项" in sentence(here.meeting, Step("slips"))
+    assert "逐项" in sentence(here.meeting, RunSheetStep("slips"))
     certified(here, ballots, remarks={1: "多来走访"})
     assert announcement_of(here.fresh()).results[0].partition("：")[2] == f"{said}。"
     first, _second = announce_results(meeting=here.fresh(), by=here.by)

@@ -14,7 +14,7 @@ from evaluation.cycle.meeting.actions.run_sheet import word_host
 from evaluation.cycle.meeting.papers.script import host_script
 from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import steps_for
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.result.actions import announce_results
 from evaluation.cycle.result.models import RemarkState
 from evaluation.cycle.result.papers.results import feedback_letter, result_sheet, tally_sheet
@@ -108,7 +108,7 @@ def test_a_vote_on_projects_speaks_of_neither_rating_nor_improvement(clerk, peop
     meeting = hold(clerk, title=usual_title(), reporting="修路\n养老\n托育", day=day(0), subjects="matter", **ballot)
     texts = [paper(clerk, meeting, kind) for kind in ("agenda", "host_script", "ballot", "blank_result_sheet")]
     assert "对3个候选项目进行票决" in texts[1]
-    texts += [sentence(meeting, Step(kind, 1)) for kind in ("report", "questions")]
+    texts += [sentence(meeting, RunSheetStep(kind, 1)) for kind in ("report", "questions")]
     record(clerk, meeting, 30, *((votes, 30 - votes) for votes in (25, 20, 10)))
     texts += [paper(clerk, meeting, kind) for kind in ("meeting_record", "meeting_summary", "result_sheet")]
     texts += [said(feedback_letter(results_of(meeting)[0])), main_of(page_text(clerk, "wall", meeting.code))]

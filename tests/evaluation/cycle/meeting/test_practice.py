@@ -14,7 +14,7 @@ from evaluation.cycle.meeting.presenters.script import script_of
 from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import cast_and_issued, deputies_without_meeting, visible_to
 from evaluation.cycle.meeting.states import RemarkKind, VotingBy
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.result.actions import make_results
 from evaluation.cycle.result.errors import PracticeHasNoResult
 from tests.evaluation.cycle.meeting.hall import Hall
@@ -59,7 +59,7 @@ def test_all_tables_are_the_same_after_a_practice_but_for_the_log(hall: Make, pr
     slips = list(open_trial(meeting=here.fresh(), by=here.by, count=2).secrets)
     trackers = [new_tracker(), new_tracker()]
     cast_ballot(code=here.poll.code, secret=slips[0], marks="02", trackers=trackers)
-    assert sentence(here.fresh(), Step("close_vote")).endswith("投票结束。")
+    assert sentence(here.fresh(), RunSheetStep("close_vote")).endswith("投票结束。")
     assert cast_and_issued(here.poll) == (1, 2), "the trial's ballots"
     report = end_trial_vote(meeting=here.meeting, by=here.by)
     here.do("count", "certify", "announce", "leadership", "close")

@@ -8,13 +8,13 @@ from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.report.from_records import BELONGS, LEFT_OPEN, VerifiedRecord, with_left_open, with_records
 from evaluation.cycle.report.open_points import left_open
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 
-SESSION = VerifiedRecord(Kind.SESSION, "人代会", date(2026, 3, 27), "镇人代会")
-SPEECH = VerifiedRecord(Kind.SPEECH, "审议发言", date(2026, 3, 27), "镇人代会")
-OPINIONS = VerifiedRecord(Kind.OPINION_COLLECTED, "收集群众意见", date(2026, 5, 6), "柳湾村意见", 12)
+SESSION = VerifiedRecord(DutyKind.SESSION, "人代会", date(2026, 3, 27), "镇人代会")
+SPEECH = VerifiedRecord(DutyKind.SPEECH, "审议发言", date(2026, 3, 27), "镇人代会")
+OPINIONS = VerifiedRecord(DutyKind.OPINION_COLLECTED, "收集群众意见", date(2026, 5, 6), "柳湾村意见", 12)
 TOWN = presets()["town"].content_items
 
 
@@ -31,14 +31,14 @@ def test_deeds_stand_as_sentences_with_day_and_title_under_their_item() -> None:
 
 def test_many_deeds_are_counted_and_the_latest_are_told() -> None:
     visits = [
-        VerifiedRecord(Kind.VISIT_VOTERS, "走访选民", date(2026, month, 1), f"{month}组") for month in range(1, 8)
+        VerifiedRecord(DutyKind.VISIT_VOTERS, "走访选民", date(2026, month, 1), f"{month}组") for month in range(1, 8)
     ]
     sentences = with_records("", TOWN, visits).splitlines()[1].split("。")
     assert sentences[:2] == ["我共走访选民7次", "2026年3月1日，我走访选民（3组）"]
 
 
 def test_who_only_signed_a_suggestion_is_not_said_to_have_raised_it_alone() -> None:
-    signed = VerifiedRecord(Kind.SUGGESTION, "建议", date(2026, 3, 27), "关于修路的建议", part="co_signer")
+    signed = VerifiedRecord(DutyKind.SUGGESTION, "建议", date(2026, 3, 27), "关于修路的建议", part="co_signer")
     assert "我联名提出了建议《关于修路的建议》" in with_records("", TOWN, [signed])
 
 
@@ -68,7 +68,7 @@ def test_problems_and_promises_of_last_year_are_left_open(people: People) -> Non
 
 
 def test_what_no_item_asks_about_is_left_out() -> None:
-    absent = VerifiedRecord(Kind.ABSENT, "无故缺席", date(2026, 3, 27), "镇人代会")
+    absent = VerifiedRecord(DutyKind.ABSENT, "无故缺席", date(2026, 3, 27), "镇人代会")
     assert with_records("", TOWN, [absent]) == ""
     assert with_records("", ["其他情况"], [SESSION]) == ""
 

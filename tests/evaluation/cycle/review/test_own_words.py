@@ -19,7 +19,7 @@ from evaluation.cycle.meeting.actions.change import change_meeting
 from evaluation.cycle.meeting.errors import RatingOutOfOrder
 from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.requirements.rating_order import out_of_order
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.plan.forms.people import people_in
 from evaluation.cycle.plan.forms.subjects import checked_subjects
 from evaluation.cycle.plan.queries import schedule_of
@@ -114,7 +114,7 @@ def test_another_rating_before_any_rectification_is_questioned(insider, signed_i
     assert "自己定" not in page_text(client, "single_meeting", meeting.code)
     assert "请镇水利站报告整改情况" in paper(client, meeting, "host_script")
     meeting.attendees.filter(votes=False).update(presence="present")
-    assert "报告整改情况" in sentence(meeting, Step("report", 1))
+    assert "报告整改情况" in sentence(meeting, RunSheetStep("report", 1))
     record_tally(meeting=meeting, sheet=announced(meeting.plan.assessments.all(), 17), by=insider)
     listed = page_text(client, "list_of_items", about.code)
     assert ("再次测评已通过" in listed, "测评结果较差" in listed) == (True, False)

@@ -15,7 +15,7 @@ from evaluation.cycle.meeting.papers.minutes import meeting_record, meeting_summ
 from evaluation.cycle.meeting.papers.script import host_script
 from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import open_step
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from evaluation.cycle.plan.presenters.later_steps import later_steps
 from evaluation.cycle.result.actions import announce_results, make_results
 from evaluation.cycle.result.models import Result
@@ -49,7 +49,7 @@ def test_no_paper_says_that_somebody_spoke_whose_turn_was_skipped(hall, db):
     script, upward = said(host_script(meeting)), said(presidium_report(here.plan))
     assert f"请{silent.subject.name}" not in script
     assert "名代表述职完毕" not in script
-    assert "位代表述职" not in sentence(meeting, Step("close"))
+    assert "位代表述职" not in sentence(meeting, RunSheetStep("close"))
     assert "逐一报告" not in upward
     signed = said(result_sheet(meeting))
     assert "已当场宣布" in signed

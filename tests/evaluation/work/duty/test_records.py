@@ -25,7 +25,7 @@ from evaluation.work.duty.actions.records import (
     withdraw_record,
 )
 from evaluation.work.duty.errors import DayAhead, ObjectedBefore, RecordNotNow, SecondPerson
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.models import Month, Record
 from evaluation.work.duty.queries import verified
 from evaluation.work.duty.states import Reason, RecordState
@@ -48,7 +48,7 @@ def june() -> object:
 def claim(people: People, title: str = "走访河湾村十二户", by: Membership | None = None, **facts: object) -> Record:
     by = by or people.deputy
     mandate = Mandate.objects.get(deputy=by.deputy_id)
-    values = {"kind": Kind.VISIT_VOTERS, "day": DAY} | facts
+    values = {"kind": DutyKind.VISIT_VOTERS, "day": DAY} | facts
     return add_record(mandate=mandate, title=title, by=by, **values)  # type: ignore[arg-type]
 
 
@@ -99,7 +99,7 @@ def test_another_reason_needs_words(people: People) -> None:
 
 
 def test_a_checker_corrects_the_number_on_the_record(people: People) -> None:
-    record = claim(people, kind=Kind.OPINION_COLLECTED, quantity=12)
+    record = claim(people, kind=DutyKind.OPINION_COLLECTED, quantity=12)
     record = check_record(record=record, quantity=7, by=people.colleague)
     assert (record.quantity, record.decisions.get().words) == (7, "12 → 7")
 

@@ -4,7 +4,7 @@ from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 from evaluation.outcomes.points.schemes import presets
-from evaluation.work.duty.kinds import Kind, Part
+from evaluation.work.duty.kinds import DutyKind, Part
 from evaluation.work.duty.models import Activity, Attendance, Record
 from evaluation.work.duty.queries import verified
 from evaluation.work.duty.records.adding import record
@@ -32,26 +32,26 @@ def kinds(people: People) -> list[str]:
 
 
 def test_somebody_who_was_there_and_spoke_did_two_things(people: People) -> None:
-    session = held(people, Kind.SESSION, date(2026, 3, 27))
+    session = held(people, DutyKind.SESSION, date(2026, 3, 27))
     Attendance.objects.create(activity=session, mandate=people.deputy_mandate, presence=Presence.PRESENT, spoke=True)
-    assert kinds(people) == [Kind.SESSION, Kind.SPEECH]
+    assert kinds(people) == [DutyKind.SESSION, DutyKind.SPEECH]
 
 
 def test_who_was_excused_was_not_absent(people: People) -> None:
-    training = held(people, Kind.TRAINING, date(2026, 5, 8))
+    training = held(people, DutyKind.TRAINING, date(2026, 5, 8))
     away = {"activity": training, "presence": Presence.ABSENT}
     Attendance.objects.create(mandate=people.deputy_mandate, answer=Answer.EXCUSED, **away)
     Attendance.objects.create(mandate=people.leader_mandate, answer=Answer.COMING, **away)
     Attendance.objects.create(mandate=people.other_mandate, invited=False, **away)
-    assert kinds(people) == [Kind.ABSENT, Kind.LEAVE]
+    assert kinds(people) == [DutyKind.ABSENT, DutyKind.LEAVE]
 
 
 def test_leave_from_a_session_is_a_thing_of_its_own(people: People) -> None:
     """Some places take points for it (江北区), none for leave from other activities."""
-    session = held(people, Kind.SESSION, date(2026, 3, 27))
+    session = held(people, DutyKind.SESSION, date(2026, 3, 27))
     away = {"activity": session, "presence": Presence.ABSENT, "answer": Answer.EXCUSED}
     Attendance.objects.create(mandate=people.deputy_mandate, **away)
-    assert kinds(people) == [Kind.SESSION_LEAVE]
+    assert kinds(people) == [DutyKind.SESSION_LEAVE]
     table = presets()["default"]
     assert [table.counting(kind).points for kind in ("session_leave", "leave")] == [-1, 0]  # type: ignore[union-attr]
 
@@ -59,22 +59,22 @@ def test_leave_from_a_session_is_a_thing_of_its_own(people: People) -> None:
 def test_the_last_evening_of_the_year_counts_and_the_next_morning_does_not(people: People) -> None:
     for day in (date(2026, 12, 31), date(2027, 1, 1)):
         Attendance.objects.create(
-            activity=held(people, Kind.VOLUNTEERING, day), mandate=people.deputy_mandate, presence=Presence.PRESENT
+            activity=held(people, DutyKind.VOLUNTEERING, day), mandate=people.deputy_mandate, presence=Presence.PRESENT
         )
-    assert kinds(people) == [Kind.VOLUNTEERING]
+    assert kinds(people) == [DutyKind.VOLUNTEERING]
 
 
 def test_another_stage_records_each_thing_once_and_may_correct_it(people: People) -> None:
     for part in (Part.CO_SIGNER, Part.LEAD):
         record(
             mandate=people.deputy_mandate,
-            kind=Kind.SUGGESTION,
+            kind=DutyKind.SUGGESTION,
             day=date(2026, 3, 28),
             title="关于修路的建议",
             source="suggestion:1",
             part=part,
         )
     (fact,) = verified(people.town, *YEAR)
-    assert (fact.kind, fact.part, fact.day) == (Kind.SUGGESTION, Part.LEAD, date(2026, 3, 28))
+    assert (fact.kind, fact.part, fact.day) == (DutyKind.SUGGESTION, Part.LEAD, date(2026, 3, 28))
     Record.objects.update(state=RecordState.DISPUTED)
     assert not kinds(people)

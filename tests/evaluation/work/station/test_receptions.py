@@ -13,7 +13,7 @@ from django.utils import timezone
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.actions.attendance import sign_in
-from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.kinds import DutyKind
 from evaluation.work.duty.queries import verified
 from evaluation.work.station.actions.rota import announce_rota, days_of, plan_rota
 from evaluation.work.station.errors import NobodyAssigned, NothingToAnnounce
@@ -81,7 +81,7 @@ def test_signing_in_is_a_duty_record_by_itself(people: People, station: Station,
             signed_in(who).post(here)
         today = timezone.localdate()
         facts = [(fact.mandate_id, fact.kind) for fact in verified(people.town, today, today)]
-    expected = [(people.deputy_mandate.pk, Kind.STATION_DUTY), (people.leader_mandate.pk, Kind.STATION_DUTY)]
+    expected = [(people.deputy_mandate.pk, DutyKind.STATION_DUTY), (people.leader_mandate.pk, DutyKind.STATION_DUTY)]
     assert sorted(facts) == sorted(expected)
 
 
@@ -100,7 +100,7 @@ def test_the_keeper_closes_a_day_on_which_somebody_was_missing(
         assert page not in client.get("/").content.decode().partition("<main")[2]
         today = timezone.localdate()
         kinds = {fact.mandate_id: fact.kind for fact in verified(people.town, today, today)}
-    assert kinds == {people.deputy_mandate.pk: Kind.STATION_DUTY, people.leader_mandate.pk: Kind.ABSENT}
+    assert kinds == {people.deputy_mandate.pk: DutyKind.STATION_DUTY, people.leader_mandate.pk: DutyKind.ABSENT}
 
 
 def test_others_see_only_their_own_stations(people: People, station: Station, signed_in: SignedIn) -> None:

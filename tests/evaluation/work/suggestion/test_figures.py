@@ -18,7 +18,7 @@ from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.figures.yearly import Figures, system_of
 from evaluation.work.suggestion.models import Handling, Rating, Reply, Signer, Suggestion
 from evaluation.work.suggestion.papers.yearly_report import handling_report
-from evaluation.work.suggestion.states import Kind, State
+from evaluation.work.suggestion.states import State, SuggestionKind
 from tests.factories import add_suggestion, hand_over, make_department, make_suggestion
 from tests.golden.reading_back import lines_of
 from tests.people import People, make_deputy, sign_in
@@ -93,7 +93,7 @@ def test_the_figures_of_changzhou(people: People) -> None:
     named = of_parts(*fields.items())
     supervised = of_parts(("chair", 9), ("committee", 25), ("", 247))
     many(people, 281, lambda n: {"field": named[n], "was_motion": n < 26, "supervision": supervised[n]})
-    many(people, 4, lambda _n: {"kind": Kind.MOTION, "state": State.CONCLUDED})
+    many(people, 4, lambda _n: {"kind": SuggestionKind.MOTION, "state": State.CONCLUDED})
     seen = figures(people)
     assert {words[16:]: found[0] for words, found in seen.items() if words.startswith("By policy area: ")} == fields
     assert (seen["Received: Raised as motions"][0], seen["Received: Motions"][0]) == (26, 4)

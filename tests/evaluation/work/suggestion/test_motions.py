@@ -17,7 +17,7 @@ from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.queries import rules_of
 from evaluation.work.suggestion.rules import Rules, motion_signers
 from evaluation.work.suggestion.schemes import presets
-from evaluation.work.suggestion.states import Decision, Kind, State
+from evaluation.work.suggestion.states import Decision, State, SuggestionKind
 from tests.factories import make_department, make_suggestion
 from tests.people import People, join, make_deputy, make_user
 
@@ -34,7 +34,7 @@ def signed_motion(people: People, signers: int = 5) -> Suggestion:
     """A draft that so many deputies have signed, the first one among them."""
     names = ["林知秋", "顾长安", "沈青禾", "周砚"][: signers - 1]
     mandates = [make_deputy(people.town, people.term, name) for name in names]
-    motion = make_suggestion(people.deputy, *mandates, kind=Kind.MOTION, title="关于制定村庄规划的议案")
+    motion = make_suggestion(people.deputy, *mandates, kind=SuggestionKind.MOTION, title="关于制定村庄规划的议案")
     for mandate in mandates:
         user = make_user(f"deputy{mandate.pk}", mandate.deputy.name)
         sign(suggestion=motion, by=join(user, people.town, "deputy", mandate))  # type: ignore[arg-type]
@@ -58,7 +58,7 @@ def test_a_motion_with_the_legal_minimum_is_taken(people, signers):
 
 
 def test_a_delegation_raises_one_where_the_rules_of_the_place_allow_it(people: People) -> None:
-    motion = make_suggestion(people.deputy, kind=Kind.MOTION, delegation=people.first_group)
+    motion = make_suggestion(people.deputy, kind=SuggestionKind.MOTION, delegation=people.first_group)
     assert Todo.objects.get(subject_id=motion.pk).group_id == people.first_group.pk
     with pytest.raises(NotAllowed):
         sign_as_delegation(suggestion=motion, by=people.other_leader)
@@ -96,7 +96,7 @@ def test_what_is_no_motion_goes_on_as_a_suggestion(people: People) -> None:
     with pytest.raises(ReasonMissing):
         decide(suggestion=motion, decision=Decision.SUGGESTION, by=people.insider)
     motion = decide(suggestion=motion, decision=Decision.SUGGESTION, reason="属于镇政府职权", by=people.insider)
-    assert (motion.kind, motion.state, motion.number) == (Kind.SUGGESTION, State.SUBMITTED, None)
+    assert (motion.kind, motion.state, motion.number) == (SuggestionKind.SUGGESTION, State.SUBMITTED, None)
     assert not list(verified(people.town, DAY, DAY))
     accept(suggestion=motion, series="十五届人大三次会议", number=1, by=people.insider)
     assert [fact.kind for fact in verified(people.town, DAY, DAY)] == ["suggestion"] * 5

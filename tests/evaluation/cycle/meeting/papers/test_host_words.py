@@ -10,7 +10,7 @@ from evaluation.cycle.meeting.actions.run_sheet import word_host
 from evaluation.cycle.meeting.errors import UnknownPlaceholder
 from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import host_words
-from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.meeting.steps import RunSheetStep
 from tests.architecture.reading import Page
 from tests.evaluation.cycle.meeting.hall import Hall
 
@@ -22,17 +22,17 @@ def test_own_words_are_filled_in(hall: Callable[..., Hall]) -> None:
     here = hall("county").prepare()
     own = {"report": "请{{姓名}}代表述职，时间｛｛时限｝｝分钟。", "scrutineers": "请{{人员}}上台。"}
     word_host(congress=here.people.town, words=own, by=here.by)
-    assert sentence(here.meeting, Step("report", 1)) == "请唐小溪代表述职，时间10分钟。"
-    assert sentence(here.meeting, Step("scrutineers")) == "请____上台。", "nobody is enrolled yet"
+    assert sentence(here.meeting, RunSheetStep("report", 1)) == "请唐小溪代表述职，时间10分钟。"
+    assert sentence(here.meeting, RunSheetStep("scrutineers")) == "请____上台。", "nobody is enrolled yet"
 
 
 def test_an_emptied_sentence_is_the_houses_again(hall: Callable[..., Hall]) -> None:
     here = hall("county")
-    usual = sentence(here.meeting, Step("box"))
+    usual = sentence(here.meeting, RunSheetStep("box"))
     word_host(congress=here.people.town, words={"box": "请验箱。"}, by=here.by)
-    assert sentence(here.meeting, Step("box")) == "请验箱。"
+    assert sentence(here.meeting, RunSheetStep("box")) == "请验箱。"
     word_host(congress=here.people.town, words={"box": " "}, by=here.by)
-    assert sentence(here.meeting, Step("box")) == usual
+    assert sentence(here.meeting, RunSheetStep("box")) == usual
 
 
 def test_what_nobody_knows_is_refused(hall: Callable[..., Hall]) -> None:

@@ -13,7 +13,7 @@ from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from evaluation.cycle.meeting.errors import BallotsInBox
 from evaluation.cycle.meeting.presenters.step_words import sentence
 from evaluation.cycle.meeting.queries import poll_of
-from evaluation.cycle.meeting.steps import SCRUTINEERS, Step
+from evaluation.cycle.meeting.steps import SCRUTINEERS, RunSheetStep
 from evaluation.cycle.plan.actions.ending import cancel_plan
 from evaluation.cycle.plan.errors import VoteOpen
 from evaluation.cycle.result.actions import announce_results
@@ -113,9 +113,9 @@ def test_the_host_names_tellers_only_if_there_are_any(hall: Make) -> None:
     here = hall("county").prepare()
     call_vote(meeting=here.meeting, by=here.by)
     here.print().arrive().do("sign_in", "quorum").enrol()
-    assert "计票人" not in sentence(here.fresh(), Step(SCRUTINEERS))
+    assert "计票人" not in sentence(here.fresh(), RunSheetStep(SCRUTINEERS))
     enrol_officer(poll=here.poll, by=organiser(here.by), name="江浸月", role=Role.TELLER, pin=PIN)
-    assert "江浸月担任计票人" in sentence(here.meeting, Step(SCRUTINEERS))
+    assert "江浸月担任计票人" in sentence(here.meeting, RunSheetStep(SCRUTINEERS))
 
 
 @pytest.mark.slow

@@ -13,6 +13,7 @@ from evaluation.base.core import todos
 from evaluation.base.core.building import Write
 from evaluation.base.core.errors import Overtaken
 from evaluation.base.core.transitions import Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.cycle.archive.actions.storing import UNSEALED, drafts, drop_papers, filed_as, free_name, store_paper
 from evaluation.cycle.archive.bundles.of_record import place_of
@@ -43,7 +44,6 @@ from evaluation.cycle.archive.papers import private_grades
 from evaluation.cycle.archive.queries import is_sealed
 from evaluation.cycle.archive.transitions import ACCEPT_OUTDATED, OUT, TAKE_BACK_ACCEPTANCE
 from evaluation.cycle.meeting.states import MeetingState
-from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry
 
@@ -266,7 +266,7 @@ def accept_outdated(*, copy: KeptCopy, reason: str, by: Membership, seen: str = 
     if seen and seen != outdated.digest:
         raise ChangedAgain
     copy.outdated_digest = copy.accepted_digest = outdated.digest
-    copy.accepted_because, copy.accepted_at, copy.accepted_by = reason_given(reason)[:200], timezone.now(), by
+    copy.accepted_because, copy.accepted_at, copy.accepted_by = given_reason(reason)[:200], timezone.now(), by
     copy.save()
     return Logged(copy, {"kind": copy.kind})
 

@@ -11,6 +11,7 @@ from documents.facts import KINDS
 from evaluation.base.core import todos
 from evaluation.base.core.models import Scan
 from evaluation.base.core.transitions import Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.bundles.attachments import attachments
 from evaluation.cycle.archive.bundles.retention import classes_of, destroyed_classes
@@ -21,7 +22,6 @@ from evaluation.cycle.archive.letters.kit import FOR_THE_HALL
 from evaluation.cycle.archive.models import Destruction, KeptCopy, Kit, Paper
 from evaluation.cycle.archive.queries import supplements_of
 from evaluation.cycle.archive.transitions import DESTROY
-from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.rectification.models import Evidence
 from evaluation.cycle.report.models import ReportOriginal
@@ -38,7 +38,7 @@ def destroy_material(
     successor without them. A supplement goes with the last class in it. The record stays.
     Raises ReasonMissing, WitnessNeeded, TooEarly, BundleDamaged.
     """
-    why = reason_given(reason)
+    why = given_reason(reason)
     if witness.user_id == by.user_id or witness.congress_id != plan.congress_id:
         raise WitnessNeeded
     first = may_be_destroyed_from(classes_of(plan)[retention_class], plan.year)

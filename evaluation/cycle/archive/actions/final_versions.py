@@ -6,6 +6,7 @@ from typing import Any
 
 from documents.finals import Upload, read_upload
 from evaluation.base.core.transitions import Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.cycle.archive.actions.copies import follow_final
 from evaluation.cycle.archive.actions.storing import store_paper
@@ -23,7 +24,6 @@ from evaluation.cycle.archive.models import FinalVersion
 from evaluation.cycle.archive.queries import is_sealed
 from evaluation.cycle.archive.readers import check_replacing
 from evaluation.cycle.archive.transitions import UPLOAD_FINAL, WITHDRAW_FINAL
-from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.errors import NotUnderWay
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry
@@ -126,7 +126,7 @@ def withdraw_final(
         raise Sealed
     if final.files.filter(letter__isnull=False).exists():
         raise FinalIssued
-    final.withdrawn_because = reason_given(reason)
+    final.withdrawn_because = given_reason(reason)
     final.save(update_fields=["withdrawn_because"])
     follow_final(plan, key)
     return Logged(final, {"kind": final.kind, "number": final.number}, about=final.files.first())

@@ -9,6 +9,7 @@ from django.db import IntegrityError, transaction
 
 from documents.facts import KINDS
 from evaluation.base.core.transitions import Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.cycle.archive.actions.copies import compare_copies, follow_final, keep_sent, make_way
 from evaluation.cycle.archive.actions.filing import file_paper
@@ -34,7 +35,6 @@ from evaluation.cycle.archive.queries import is_sealed
 from evaluation.cycle.archive.readers import check_issuing
 from evaluation.cycle.archive.style.templating import render_own
 from evaluation.cycle.archive.transitions import ISSUE, OUT, PREPARE, WITHDRAW
-from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Plan
 
 Sheet = Mapping[str, str | date | None]  # the fields of a letter that people fill in
@@ -119,7 +119,7 @@ def withdraw_letter(
     letter = letter_of(congress, plan, key)
     if letter is None or letter.number is None:
         raise NotALetter
-    letter.withdrawn_because = reason_given(reason)
+    letter.withdrawn_because = given_reason(reason)
     letter.save(update_fields=["withdrawn_because"])
     versions_of(congress, plan, key).filter(withdrawn_because="").update(withdrawn_because=letter.withdrawn_because)
     follow_final(plan, key)

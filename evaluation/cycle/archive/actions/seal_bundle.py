@@ -9,6 +9,7 @@ from django.utils import timezone
 from evaluation.base.core import jobs, todos
 from evaluation.base.core.building import Write
 from evaluation.base.core.transitions import Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.actions.copies import compare_copies, keep_sent, make_way
@@ -42,7 +43,6 @@ from evaluation.cycle.archive.transitions import (
 )
 from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import ready_made
 from evaluation.cycle.plan.states import PlanState
@@ -114,7 +114,7 @@ def correct_bundle(*, bundle: Bundle, reason: str, by: Membership) -> Logged[Bun
 
     Papers about results that have changed are made anew. Raises ReasonMissing, JobRunning, NothingToCorrect.
     """
-    why = reason_given(reason)
+    why = given_reason(reason)
     check_idle(bundle.plan)
     if bundle.changed_by:
         has_pdfs = bundle.plan.papers.filter(file_name__endswith=".pdf", uploaded=False).exists()

@@ -39,7 +39,6 @@ from evaluation.cycle.archive.letters.issuing import letter_of, make_draft
 from evaluation.cycle.archive.models import Paper, Supplement, UpwardReport
 from evaluation.cycle.archive.queries import current_bundle, is_sealed, supplements_of
 from evaluation.cycle.archive.transitions import SUPPLEMENT, TAKE_BACK_REPORT, WITHDRAW_SUPPLEMENT
-from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.models import Item
@@ -97,7 +96,7 @@ def prepare_supplement(
 def _pack(
     plan: Plan, reason: str, papers: Sequence[Paper], attached: Sequence[Attachment], by: Membership
 ) -> Supplement:
-    why, bundle = reason_given(reason)[:200], current_bundle(plan)
+    why, bundle = given_reason(reason)[:200], current_bundle(plan)
     if bundle is None or not (papers or attached):
         raise NothingToSupplement
     number = (supplements_of(plan).aggregate(last=Max("number"))["last"] or 0) + 1

@@ -9,6 +9,7 @@ from evaluation.base.core import todos
 from evaluation.base.core.audit import log_events
 from evaluation.base.core.recording import recordings_of, withdraw_recordings
 from evaluation.base.core.transitions import Facts, Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.core.undoing.taking_back import delete_files, delete_notices
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.actions.accounts import end_role, grant_role
@@ -16,7 +17,6 @@ from evaluation.base.roster.models import DeputyGroup, Mandate, Membership, User
 from evaluation.base.roster.states import SUBJECT_ROLES, Role
 from evaluation.cycle.plan.actions.bare_names import TypedName, add_name
 from evaluation.cycle.plan.actions.choosing import list_subjects, mandate_errors, report_in_year
-from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.errors import (
     LastDeputy,
     NobodyReviews,
@@ -159,7 +159,7 @@ def rejoin_round(*, assessment: Assessment, reason: str, by: Membership) -> Logg
 
     Raises ReasonMissing, ReportsTwice, NobodyReviews; RoundVoted where the round has voted without the deputy.
     """
-    assessment.participation, assessment.participation_reason = Participation.ACTIVE, reason_given(reason)
+    assessment.participation, assessment.participation_reason = Participation.ACTIVE, given_reason(reason)
     assessment.save(update_fields=["participation", "participation_reason"])
     _come_in(assessment)
     return Logged(assessment, {"plan": assessment.plan_id})
@@ -187,7 +187,7 @@ def replace_assessment(*, assessment: Assessment, mandate: Mandate, reason: str,
 
 def _leave(assessment: Assessment, participation: Participation, reason: str) -> None:
     assessment.participation, assessment.reports_in = participation, None
-    assessment.participation_reason = reason_given(reason)
+    assessment.participation_reason = given_reason(reason)
     assessment.save(update_fields=["participation", "participation_reason", "reports_in"])
 
 
@@ -328,6 +328,6 @@ def set_delivery(*, assessment: Assessment, delivery: str, reason: str | None, b
     if delivery not in Delivery.values:
         raise UnknownDelivery
     before = assessment.delivery
-    assessment.delivery, assessment.delivery_reason = delivery, "" if reason is None else reason_given(reason)
+    assessment.delivery, assessment.delivery_reason = delivery, "" if reason is None else given_reason(reason)
     assessment.save(update_fields=["delivery", "delivery_reason"])
     return Logged(assessment, {"plan": assessment.plan_id, "before": before, "after": delivery})

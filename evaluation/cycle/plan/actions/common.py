@@ -5,7 +5,6 @@ from typing import Any
 
 from django.utils import timezone
 
-from documents.forms.fields import LONGEST_REASON
 from evaluation.base.core.recording import happened_at
 from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Membership
@@ -25,11 +24,6 @@ def lock_assessments(*assessments: Assessment) -> None:
     """Lock these rows in a fixed order until the action ends, serialising it with any concurrent closing."""
     rows = Assessment.objects.select_for_update().filter(pk__in=[each.pk for each in assessments]).order_by("pk")
     list(rows.values_list("pk", flat=True))
-
-
-def reason_given(reason: str, room: int = LONGEST_REASON) -> str:
-    """`given_reason` with the room of a plan's column."""
-    return given_reason(reason, longest=room)
 
 
 def with_changes(plan: Plan, changes: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
@@ -81,7 +75,7 @@ def close[C: Closing](kind: type[C], assessment: Assessment, by: Membership) -> 
 
 def reopen[C: Closing](kind: type[C], assessment: Assessment, reason: str, by: Membership) -> C | None:
     """Open it again, with a reason; None when it is open. Raises ReasonMissing."""
-    why = reason_given(reason)
+    why = given_reason(reason)
     row = current_closing(kind, assessment)
     if row is not None:
         row.reopened_at, row.reopened_by, row.reason = timezone.now(), by, why

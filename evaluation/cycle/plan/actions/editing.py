@@ -13,11 +13,11 @@ from django.utils.translation import gettext as _
 from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.recording import event_day_error
 from evaluation.base.core.transitions import Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.actions.common import (
     LONG_REASON,
-    reason_given,
     replace_items,
     replace_schedule,
     with_changes,
@@ -197,7 +197,7 @@ def amend_plan(
     The ballot, the grades and their rule can be changed until ballots are printed.
     Raises ReasonMissing, ChangedMeanwhile, FrozenRule, VoteFixesRules, InvalidPlan, NothingAmended.
     """
-    why = reason_given(reason, LONG_REASON)
+    why = given_reason(reason, longest=LONG_REASON)
     if plan.lock_version != lock_version:
         raise ChangedMeanwhile
     merged = with_changes(plan, parameters or {})

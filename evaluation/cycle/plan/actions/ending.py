@@ -12,12 +12,13 @@ from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
 from evaluation.base.core.recording import recordings_of, withdraw_recordings
 from evaluation.base.core.transitions import Condition, Facts, Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.core.undoing.taking_back import delete_files, delete_notices
 from evaluation.base.core.undoing.way_back import Correction
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.actions.assessments import delete_assessment
 from evaluation.cycle.plan.actions.choosing import report_in_year
-from evaluation.cycle.plan.actions.common import LONG_REASON, reason_given
+from evaluation.cycle.plan.actions.common import LONG_REASON
 from evaluation.cycle.plan.errors import VoteOpen
 from evaluation.cycle.plan.models import SECOND_REPORTS, Assessment, Plan, PlanStep, SchemeText
 from evaluation.cycle.plan.queries import taking_part
@@ -33,7 +34,7 @@ from voting.states import WITH_BALLOTS
 @action(CANCEL)
 def cancel_plan(*, plan: Plan, reason: str, by: Membership) -> Logged[Plan]:
     """End a draft or a round under way; everything written so far stays. Raises ReasonMissing, VoteOpen."""
-    plan.cancelled_reason = reason_given(reason, LONG_REASON)
+    plan.cancelled_reason = given_reason(reason, longest=LONG_REASON)
     polls = plan.meetings(manager="with_practice").values("poll_code")
     if Poll.objects.filter(code__in=polls, state__in=WITH_BALLOTS).exists():
         raise VoteOpen

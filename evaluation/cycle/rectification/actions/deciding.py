@@ -7,8 +7,8 @@ from django.utils.translation import gettext
 from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Facts, Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.actions.folding import LINKS, fold, unfold
 from evaluation.cycle.rectification.actions.mistakes import discard
@@ -66,7 +66,7 @@ def decide_problem(
         raise NotOnTheList
     outcome = Outcome.MERGED if part_of else Outcome.NOT_TAKEN_UP if is_problem else Outcome.NO_PROBLEM
     decision = Decision(assessment=assessment, outcome=outcome, problem=_worded(problem), part_of=part_of, by=by)
-    decision.reason = reason_given(reason) if outcome == Outcome.NOT_TAKEN_UP else clean_text(reason, 200)
+    decision.reason = given_reason(reason) if outcome == Outcome.NOT_TAKEN_UP else clean_text(reason, 200)
     decision.shares_reason = shares_reason
     # the decision on an item whose source was withdrawn is on no paper, so it needs no words
     decision.is_stale = isinstance(raised, Item) and raised.is_stale and not raised.source_digest

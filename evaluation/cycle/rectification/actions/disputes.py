@@ -6,8 +6,8 @@ from documents.statements.problems import item_reopened
 from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.rectification.actions.items import reopen_item, return_item
 from evaluation.cycle.rectification.errors import NotSignedOff
 from evaluation.cycle.rectification.models import Dispute
@@ -54,7 +54,7 @@ def uphold_item(
 
 
 def _rule(dispute: Dispute, reason: str, passed_on: str) -> None:
-    dispute.reason = reason_given(reason)
+    dispute.reason = given_reason(reason)
     dispute.passed_on = without_numbers(clean_text(passed_on, LONGEST_NOTE))
     dispute.ruled_on = timezone.localdate()
     dispute.save(update_fields=["reason", "passed_on", "ruled_on"])

@@ -1,4 +1,8 @@
-"""What the home page and the system status say about the copies and the second place."""
+"""Health checks on backups, for the home page and the system status.
+
+A copy is an automatic backup on this computer. The second place is a folder that the office chose, such as on a USB
+stick, to which backups are also written. A backup has "left the disk" once it is stored on another disk than the data.
+"""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
@@ -34,11 +38,13 @@ REPAIRS_SHOWN = timedelta(days=30)
 
 
 def _forgotten_votes() -> QuerySet[Poll]:
+    """Return the unfinished votes that were opened more than `LONGEST_VOTE` ago. They hold up the automatic backup."""
     return votes_under_way().filter(events__action="open_poll", events__at__lt=timezone.now() - LONGEST_VOTE)
 
 
 @PROMPTS.register
 def finish_forgotten_votes(who: Membership) -> Iterator[Ask]:
+    """Prompt the organiser to certify or void each vote that holds up the automatic backup."""
     if not settings.KEEPS_COPIES or who.role != Role.ORGANISER:
         return
     meetings = Meeting.objects.filter(plan__congress=who.congress_id, poll_code__in=_forgotten_votes().values("code"))
@@ -50,20 +56,21 @@ def finish_forgotten_votes(who: Membership) -> Iterator[Ask]:
 
 @BACKUP_CHECKS.register
 def copy_signs() -> Iterator[HealthCheck]:
+    """Yield the checks on backups. Without `KEEPS_COPIES` this is a server, which has a nightly backup instead."""
     if is_key_spoilt():
         problem = _("The backup key on this computer is damaged, so no backup can leave it.")
         yield HealthCheck("backup_key", well=False, words=problem, now=_("Replace a lost key"), page="backup_key")
     if settings.KEEPS_COPIES:
-        yield _copies_sign()
-        yield from _repair_signs()
-        yield _trouble_sign() or _second_place_sign()
-    elif sign := _trouble_sign():
-        yield sign
-    elif last_run("backup"):  # until then, `last_backup_check` warns
-        yield _servers_sign()
+        yield _automatic_backup_check()
+        yield from _stored_file_checks()
+        yield _write_failure_check() or _second_place_check()
+    elif failure := _write_failure_check():
+        yield failure
+    elif last_run("backup"):  # before the first backup, `last_backup_check` warns instead
+        yield _server_backup_check()
 
 
-def _copies_sign() -> HealthCheck:
+def _automatic_backup_check() -> HealthCheck:
     if vote := _forgotten_votes().first():
         problem = _("No backup is made while the vote “%(title)s” is unfinished.") % {"title": vote.title}
         return HealthCheck("copies", well=False, words=problem, now=_("Have it certified or voided."))
@@ -77,7 +84,7 @@ def _copies_sign() -> HealthCheck:
     return HealthCheck("copies", well=True, words=_("Last automatic backup on this computer: %(day)s.") % {"day": day})
 
 
-def _repair_signs() -> Iterator[HealthCheck]:
+def _stored_file_checks() -> Iterator[HealthCheck]:
     if repaired := notes.repairs_since((timezone.now() - REPAIRS_SHOWN).timestamp()):
         report = _(
             "Lost or damaged files were repaired in the last 30 days (%(count)s in all), such as “%(name)s”. "
@@ -93,7 +100,8 @@ def _repair_signs() -> Iterator[HealthCheck]:
         yield HealthCheck("files", well=False, words=problem, now=remedy, page="back_up")
 
 
-def _trouble_sign() -> HealthCheck | None:
+def _write_failure_check() -> HealthCheck | None:
+    """Return a failed check if the last write to the second place went wrong, or else None."""
     if (trouble := second_place.last_trouble()) is None:
         return None
     problems = {
@@ -110,16 +118,16 @@ def _trouble_sign() -> HealthCheck | None:
     )
 
 
-def _second_place_sign() -> HealthCheck:
-    """Return a sign that is well only if the latest data, or data of the last week, has left the disk."""
+def _second_place_check() -> HealthCheck:
+    """Return a check that passes only if the latest data, or data of the last week, has left the disk."""
     left, latest = last_departure(), copies.latest_copy()
     if left is None:
-        is_well, state = False, _departure_in_words(None)
+        is_well, state = False, _off_disk_message(None)
     elif left.key != key_in_use():
         is_well, state = False, _("The backup key has been replaced, and no backup for it has left this computer yet.")
     else:
         is_unchanged = latest is not None and left.rows != "" and latest.rows == left.rows
-        is_well, state = is_unchanged or _is_recent(left.at), _departure_in_words(left.at)
+        is_well, state = is_unchanged or _is_recent(left.at), _off_disk_message(left.at)
     return HealthCheck("second_place", is_well, state, _second_place_remedy(), "second_place")
 
 
@@ -133,7 +141,8 @@ def _second_place_remedy() -> str:
     }[second_place.location()]
 
 
-def _servers_sign() -> HealthCheck:
+def _server_backup_check() -> HealthCheck:
+    """Return a check that passes only if data of the last week has left the server's disk."""
     left = LastRun.objects.filter(name=LEFT_THE_DISK).values_list("at", flat=True).first()
     if second_place.chosen_folder() is None:
         remedy = _("Ask the person who looks after the server to choose a second place for backups.")
@@ -141,14 +150,14 @@ def _servers_sign() -> HealthCheck:
         remedy = _("Ask the person who looks after the server to check the nightly backup.")
     else:
         remedy = _("The second place is not known to be on another disk. Ask the person who looks after the server.")
-    return HealthCheck("second_place", left is not None and _is_recent(left), _departure_in_words(left), remedy)
+    return HealthCheck("second_place", left is not None and _is_recent(left), _off_disk_message(left), remedy)
 
 
 def _is_recent(moment: datetime) -> bool:
     return abs(timezone.now() - moment) < LONGEST_ON_ONE_DISK and not is_date_in_doubt()
 
 
-def _departure_in_words(moment: datetime | None) -> str:
+def _off_disk_message(moment: datetime | None) -> str:
     if moment is None:
         return _("No backup has left this computer's disk yet. If the disk fails, all data is lost.")
     day = date_format(timezone.localdate(moment))

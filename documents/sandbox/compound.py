@@ -1,4 +1,4 @@
-"""An OLE compound file (.doc, .wps, an encrypted .docx): the names in it, and whether Word has encrypted it."""
+"""Reads the stream names of an OLE compound file (.doc, .wps, an encrypted .docx) to tell what kind of file it is."""
 
 import io
 import struct
@@ -15,7 +15,7 @@ ENCRYPTED_WORD: Final = 0x0100
 
 
 class Compound:
-    """`streams`: the names of all streams and storages, at any depth. Raises FileError."""
+    """An open compound file. `streams` names its streams and storages at any depth. Damaged data raises FileError."""
 
     def __init__(self, data: bytes) -> None:
         with _refused_as_damaged():
@@ -23,19 +23,22 @@ class Compound:
             self.streams: set[str] = {path[-1] for path in self._file.listdir(storages=True)}
 
     def word_is_encrypted(self) -> bool:
-        """Whether the encryption flag of a .doc is set."""
+        """Return whether the encryption flag of a .doc is set."""
         with _refused_as_damaged():
             (flags,) = FLAGS.unpack(self._file.openstream("WordDocument").read(FLAGS.size))
         return bool(flags & ENCRYPTED_WORD)
 
     @property
     def top_level(self) -> set[str]:
-        """Without the streams of embedded objects, such as a Word text inside a workbook."""
+        """Return the top-level names. This leaves out embedded objects, such as a Word text inside a workbook."""
         return {path[0] for path in self._file.listdir(storages=True)}
 
 
 def compound_kind(data: bytes) -> str:
-    """`doc` or `wps` (the old Works format), for a file that begins as a compound file."""
+    """Return "doc" or "wps" (the old Works format) for a compound file.
+
+    Raises FileError if the file is damaged, is encrypted, has macros or is no text document.
+    """
     compound = Compound(data)
     names = compound.top_level
     if "EncryptedPackage" in names:

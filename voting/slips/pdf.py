@@ -1,6 +1,6 @@
 """Writes a PDF as a stream (ISO 32000-1): one embedded font, and one drawing that all pages share.
 
-It is written here so that each page is sent as it is made, and memory stays flat for thousands of slips.
+No PDF library is used, so that each page can be sent as it is made, and memory stays flat for thousands of slips.
 """
 
 import zlib
@@ -14,9 +14,10 @@ if TYPE_CHECKING:
 
 A4 = (595.28, 841.89)  # points
 MM = 72 / 25.4
+# The numbers of the PDF objects. From `FIRST_PAGE` on, each page takes two: the page and its content stream.
 CATALOG, PAGES, FONT, DESCENDANT, DESCRIPTOR, FONT_FILE, UNICODE, SHARED = range(1, 9)
 FIRST_PAGE = 9
-_MAX_PAIRS = 100  # in one part of the character table, by the standard
+_MAX_PAIRS = 100  # the standard's limit for one `beginbfchar` block of the ToUnicode table
 
 
 class _File:
@@ -52,7 +53,10 @@ class _File:
 
 
 def document(glyphs: Glyphs, shared: str, pages: Iterable[str]) -> Iterator[bytes]:
-    """The file in parts. `pages`: contents of A4 pages. They use the font /F and draw `shared` with `/S Do`."""
+    """Yield the PDF file in chunks.
+
+    `pages` holds the content stream of each A4 page. A page uses the font as /F, and draws `shared` with `/S Do`.
+    """
     file = _File()
     yield file.write(b"%PDF-1.5\n%\xe2\xe3\xcf\xd3\n")
     yield from _font(file, glyphs)
@@ -96,7 +100,7 @@ def _font(file: _File, glyphs: Glyphs) -> Iterator[bytes]:
 
 
 def _to_unicode(glyphs: Glyphs) -> str:
-    """The table with which readers copy, search and read aloud."""
+    """Return the ToUnicode table, which PDF readers need to copy, search and read out the text."""
     pairs = [f"<{cid:04x}> <{character.encode('utf-16-be').hex()}>" for character, cid in glyphs.cids.items()]
     parts = [pairs[i : i + _MAX_PAIRS] for i in range(0, len(pairs), _MAX_PAIRS)]
     body = "\n".join(f"{len(part)} beginbfchar\n" + "\n".join(part) + "\nendbfchar" for part in parts)

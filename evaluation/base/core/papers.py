@@ -45,8 +45,8 @@ def send_office_paper(
 ) -> HttpResponse:
     """Return one of the `OFFICE_PAPERS` as a download.
 
-    What `send_fixed_paper` finds is sent. Otherwise the paper is rendered now. `prefix` is put before the usual file
-    name. A letter passes its own `key`.
+    A stored version is sent if `send_fixed_paper` finds one. Otherwise the paper is rendered now. `prefix` is put
+    before the usual file name. `key` identifies the stored version; it defaults to the paper's kind and `reference`.
     """
     if fixed := send_fixed_paper(request, congress, key or f"{kind_of(paper)}-{reference}", prefix):
         return fixed
@@ -55,16 +55,21 @@ def send_office_paper(
 
 
 def send_fixed_paper(request: HttpRequest, congress: Congress, key: str, prefix: str = "") -> HttpResponse | None:
-    """Return the uploaded final version of this paper, or else the issued letter, or else the kept copy, or None.
+    """Return a stored version of the paper with this key as a download, or None if there is none.
 
-    It needs no facts, so a page asks it first if the paper's subject can be taken back.
+    The uploaded final version comes first, then the issued letter, then the copy that the archive keeps.
+
+    This does not read the data that the paper was made from. A view calls it first if that data can be taken back, so
+    that a paper that went out can still be downloaded.
     """
     pdf = request.GET.get("as") == "pdf"
     if final := FINAL_FILE.answer(congress, key):
         name, data = final
         return download(data, name, media_type(name))
     if issued := ISSUED_FILE.answer(congress, key):
-        return send_word(issued[1], issued[0], pdf=pdf)
+        name, data = issued
+        return send_word(data, name, pdf=pdf)
     if kept := KEPT_FILE.answer(congress, key):
-        return send_word(kept[1], prefix + kept[0], pdf=pdf)
+        name, data = kept
+        return send_word(data, prefix + name, pdf=pdf)
     return None

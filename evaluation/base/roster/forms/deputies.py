@@ -1,3 +1,5 @@
+"""Forms for adding a deputy by hand, correcting the details, and changing or ending a mandate."""
+
 from collections.abc import Sequence
 from datetime import date
 from typing import Any
@@ -15,7 +17,7 @@ from evaluation.base.table_reader.cells import read_month, read_name
 
 
 class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class takes no argument when it runs
-    """The facts of a person, changed by hand; `lock_version` is what was shown."""
+    """Edits a deputy's personal details. `lock_version` is the version of the row that the page showed."""
 
     lock_version = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -24,9 +26,9 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
         fields = [*EDITABLE, "lock_version"]
 
     def __init__(self, *args: Any, mandates: Sequence[Mandate] = (), **kwargs: Any) -> None:
-        """`mandates` each get a field for their first day; that of the first is `started_on`.
+        """Add a field for the first day of each of `mandates`. The first mandate's field is named `started_on`.
 
-        One that is annotated `is_end_correctable` also gets a field for its end.
+        A mandate whose annotation `is_end_correctable` is true also gets a field for its end.
         """
         super().__init__(*args, **kwargs)
         self.mandates = {f"started_on_{row.pk}" if place else "started_on": row for place, row in enumerate(mandates)}
@@ -46,18 +48,22 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
             if getattr(mandate, "is_end_correctable", False):
                 self.fields[f"{name}_end"] = DayField(
                     label=_("End of the mandate (%(level)s, term %(number)s)") % about,
-                    initial=_own_end(mandate),
+                    initial=_early_end(mandate),
                     help_text=_("Only for somebody who left before the term ended."),
                     required=False,
                 )
 
     def clean(self) -> dict[str, Any]:
-        """`first_days`: mandate → its corrected first day. `spans`: mandate → its first day and its corrected end."""
+        """Replace the mandates' date fields with two dictionaries by mandate, each present only if it has entries.
+
+        `spans` holds (first day, end) if the end was changed, or if the stored mandate ends before it begins.
+        `first_days` holds the first day if only that was changed.
+        """
         data = super().clean() or {}
         for name, mandate in self.mandates.items():
             first = data.pop(name, None) or start_of(mandate)
-            end = data.pop(f"{name}_end", _own_end(mandate))
-            if end != _own_end(mandate) or is_backwards(mandate):
+            end = data.pop(f"{name}_end", _early_end(mandate))
+            if end != _early_end(mandate) or is_backwards(mandate):
                 data.setdefault("spans", {})[mandate] = first, end
             elif first != start_of(mandate):
                 data.setdefault("first_days", {})[mandate] = first
@@ -70,8 +76,8 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
         return clean_month(self.cleaned_data["birth_month"])
 
 
-def _own_end(mandate: Mandate) -> date | None:
-    """Return the end of a seat that did not simply end with its term."""
+def _early_end(mandate: Mandate) -> date | None:
+    """Return the day on which the mandate ended early, or None if it still runs or ended with its term."""
     return None if mandate.end_reason in TERM_ENDED else mandate.ended_on
 
 
@@ -119,7 +125,7 @@ class LeaveForm(forms.Form):
 
 
 class MoveForm(forms.Form):
-    """Where a mandate belongs."""
+    """Changes a mandate's group, role in the group and constituency."""
 
     group = forms.ModelChoiceField(DeputyGroup.objects.none(), label=_("Group"), required=False)
     new_group = forms.CharField(

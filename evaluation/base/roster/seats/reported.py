@@ -39,7 +39,7 @@ class Outcome:
     voters: int | None = None
     abstained: int = 0
     invalid: int = 0
-    base: int = 0  # what its plan's rule takes shares of; 0 for a result from a file
+    base: int = 0  # the denominator of vote shares under its plan's rule; 0 for a result from a file
     record: Any = None  # the `Result` of a report that was held here; the `PriorReport` of an imported one
 
     @property
@@ -50,7 +50,7 @@ class Outcome:
 
     @property
     def rate_base(self) -> int:
-        """Return what its votes are shares of: the base of its plan's rule, or else all who voted."""
+        """Return the denominator of vote shares: `base`, or else the number of all who voted."""
         return (
             self.base or sum(count for _grade, count in self.votes) + self.abstained + self.invalid + self.unaccounted
         )
@@ -110,9 +110,10 @@ def reports_of(
     A report has its outcome only if `reader` may see it. With `reader=None` all reports have one, so pass None only for
     calculations that display no outcome.
 
-    A second report is part of a deputy's history, which asks `with_second`. No figure, point or mark counts it.
+    A second report, given after a poor result of the same year, is left out unless `with_second` is true. A deputy's
+    history shows it, but no figure, point or mark counts it.
     """
-    origins = {origin for _seat, _year, origin in _on_record(mandates, years)}
+    origins = {origin for _seat, _year, origin in _years_and_origins(mandates, years)}
     by_year: dict[tuple[int, int], list[Report]] = defaultdict(list)
     for origin in origins:
         for row in REPORT_SOURCES[origin].read(_rows_of(origin, mandates, years), reader):
@@ -146,7 +147,7 @@ def _rows_of(origin: Origin, mandates: Mandates, years: Collection[int] | None) 
     return rows if years is None else rows.filter(report_year__in=years)
 
 
-def _on_record(mandates: Mandates, years: Collection[int] | None = None) -> Iterable[tuple[int, int, Origin]]:
+def _years_and_origins(mandates: Mandates, years: Collection[int] | None = None) -> Iterable[tuple[int, int, Origin]]:
     """Return mandate ID, year and origin of the rows of all sources, with one query."""
     first, *others = (
         _rows_of(origin, mandates, years).values_list("mandate", "report_year", Value(origin.value))
@@ -168,7 +169,7 @@ def years_in_service(mandates: Mandates, served: Mapping[int, Service]) -> dict[
     """Return the same as `reported_years`, for a caller that has already loaded the mandates' `services`."""
     further_seats = {seat for service in served.values() for seat in service.seats}
     seats = Mandate.objects.filter(Q(pk__in=mandates) | Q(pk__in=further_seats))
-    return years_covered(((seat, year) for seat, year, _origin in _on_record(seats)), served)
+    return years_covered(((seat, year) for seat, year, _origin in _years_and_origins(seats)), served)
 
 
 def years_covered(rows: Iterable[tuple[int, int]], served: Mapping[int, Service]) -> dict[int, set[int]]:

@@ -1,4 +1,10 @@
-"""Seal supplements, and take back a supplement or the report upward."""
+"""Actions for an archive that is already sealed: add a supplement, withdraw one, or take back the report upward.
+
+Sealing packs a year's papers into a bundle, which never changes. Papers that come later are sealed beside it, in a
+numbered supplement (补充卷). A paper is `pending` if it was filed after sealing and is in no supplement yet.
+
+The report upward is the office's record that it reported the year's evaluation to the body above it.
+"""
 
 from collections.abc import Sequence
 from uuid import uuid4
@@ -51,9 +57,6 @@ from evaluation.cycle.result.follow_up.transitions import RECORD_TALK
 from evaluation.cycle.result.models import Result, Talk
 from evaluation.cycle.result.transitions import GIVE_CORRECTED
 
-# -- Supplements (补充卷): what comes after sealing is sealed beside the bundle, which never changes.
-
-
 RECTIFICATION_JOB = "archive.supplement_rectification"
 REPORT_JOB = "archive.supplement_report"
 RECTIFICATION_PAPERS = ("rectify_notice", "rectify_plan", "rectify_report")
@@ -69,9 +72,10 @@ def file_supplement(
     attached: Sequence[Attachment] = (),
     packed: Supplement | None = None,
 ) -> Logged[Supplement]:
-    """Seal filed papers as a supplement to the year's bundle; without `papers` all that were filed since sealing.
+    """Seal `papers` and `attached` as a supplement to the year's bundle. `papers` defaults to all pending papers.
 
-    `packed`: see `prepare_supplement`. Raises NothingToSupplement, ReasonMissing.
+    `packed` is an unsaved supplement whose file `prepare_supplement` has already written.
+    Raises NothingToSupplement, ReasonMissing.
     """
     papers = pending_papers(plan) if papers is None else papers
     supplement = packed or _pack(plan, reason, papers, attached, by)
@@ -83,7 +87,7 @@ def file_supplement(
 def prepare_supplement(
     plan: Plan, watch: Watch, reason: str, papers: Sequence[Paper], attached: Sequence[Attachment]
 ) -> Write:
-    """Pack a job's supplement outside a transaction. Return what seals it."""
+    """Write a supplement's file outside a transaction, for a background job. Return a function that seals it."""
     by = system_membership(plan.congress)
     return pack_ahead(
         plan,
@@ -96,6 +100,7 @@ def prepare_supplement(
 def _pack(
     plan: Plan, reason: str, papers: Sequence[Paper], attached: Sequence[Attachment], by: Membership
 ) -> Supplement:
+    """Write the file of the plan's next supplement, and return the unsaved `Supplement`."""
     why, bundle = given_reason(reason)[:200], current_bundle(plan)
     if bundle is None or not (papers or attached):
         raise NothingToSupplement
@@ -111,10 +116,13 @@ def _pack(
 
 
 def ask_for_supplement(action: str, targets: Sequence[Model], **_kwargs: object) -> None:
-    """Listens to the log: once the last open item of a deputy of a sealed year is settled, a job files the papers.
+    """Add a supplement when an action adds something to a sealed year. This receives the signal `event_logged`.
 
-    So it does once a report that outlasted the sealing is accepted. A talk, a report's original or the giving of a
-    corrected result that is entered after sealing makes a supplement at once.
+    The supplement is sealed at once when somebody records a talk with a deputy, adds the original of a duty report, or
+    records that a deputy was given a corrected result.
+
+    A job is queued for it when a deputy's last open rectification item is settled, or when a duty report whose revision
+    was still owed at the sealing is accepted.
     """
     for talk in targets if action == RECORD_TALK.name else ():
         if isinstance(talk, Talk):
@@ -126,30 +134,31 @@ def ask_for_supplement(action: str, targets: Sequence[Model], **_kwargs: object)
         if isinstance(result, Result):
             _supplement_corrected_result(result)
     if action in {ACCEPT.name, SUBMIT.name}:
-        _ask_for_late_reports(targets)
+        _enqueue_late_reports(targets)
     if action in SETTLING:
-        _ask_for_settled_items(targets)
+        _enqueue_settled_items(targets)
 
 
-def _ask_for_late_reports(targets: Sequence[Model]) -> None:
+def _enqueue_late_reports(targets: Sequence[Model]) -> None:
     for report in targets:
         if isinstance(report, DutyReport) and report.outlasts_sealing and report.accepted_id:
             plan, facts = report.assessment.plan, {"assessment": report.assessment_id}
-            key = f"{_key_stem(plan)}report:{uuid4().hex[:12]}"
+            key = f"{_job_key_prefix(plan)}report:{uuid4().hex[:12]}"
             jobs.enqueue(kind=REPORT_JOB, key=key, congress_id=plan.congress_id, facts=facts)
 
 
-def _ask_for_settled_items(targets: Sequence[Model]) -> None:
+def _enqueue_settled_items(targets: Sequence[Model]) -> None:
     for item in {item.assessment_id: item for item in targets if isinstance(item, Item)}.values():
         about = item.assessment
         if is_sealed(about.plan) and not unresolved(about).exists():
-            last_step = about.items.aggregate(last=Max("steps"))["last"]  # an item may be reopened and settled again
-            key = f"{_key_stem(about.plan)}{about.pk}:{last_step}"
+            # The last step is part of the job's key, so an item that is reopened and settled again gets a new job.
+            last_step = about.items.aggregate(last=Max("steps"))["last"]
+            key = f"{_job_key_prefix(about.plan)}{about.pk}:{last_step}"
             facts = {"assessment": about.pk}
             jobs.enqueue(kind=RECTIFICATION_JOB, key=key, congress_id=about.plan.congress_id, facts=facts)
 
 
-def _key_stem(plan: Plan) -> str:
+def _job_key_prefix(plan: Plan) -> str:
     return f"supplement:{plan.code}:"
 
 
@@ -178,7 +187,7 @@ def _supplement_corrected_result(result: Result) -> None:
 def _file_late_report(assessment: Assessment) -> list[Paper]:
     """File the text of a report that was accepted after sealing, with a PDF if the year was filed with PDFs.
 
-    Return the papers that wait for a supplement. A report that came as a file or on paper has none.
+    Return the pending papers. A report that was handed in as a file or on paper has no text to file, so it has none.
     """
     plan, by = assessment.plan, system_membership(assessment.plan.congress)
     about = deputies_of(plan).get(pk=assessment.pk)
@@ -195,7 +204,8 @@ def _file_late_report(assessment: Assessment) -> list[Paper]:
         written_on=draft.facts.made_on,
         by=by,
     )
-    pdfs = filed_papers(plan, assessment=about, file_name=f"{stem_of(paper)}.pdf", pk__gt=paper.pk)  # of an earlier try
+    # An earlier attempt of this job may have filed the PDF already.
+    pdfs = filed_papers(plan, assessment=about, file_name=f"{stem_of(paper)}.pdf", pk__gt=paper.pk)
     if _was_filed_with_pdfs(plan):
         pdfs += file_pdfs(plan, [paper, *pdfs], by, lambda _done: None)
     return [filed for filed in (paper, *pdfs) if filed.pending]
@@ -219,13 +229,13 @@ def _was_filed_with_pdfs(plan: Plan) -> bool:
 
 
 def _file_rectification(assessment: Assessment, progress: Progress) -> list[Paper]:
-    """File a deputy's rectification papers as they stand, and the ledger with the year's last item.
+    """File a deputy's rectification papers from the current data, and the year's ledger if all items are settled.
 
-    Returns the last making of each, and its PDF if the year was filed with PDFs.
+    Return the latest version of each paper, with its PDF if the year was filed with PDFs.
     """
     plan, by = assessment.plan, system_membership(assessment.plan.congress)
     wanted = list(of_deputy(deputies_of(plan).get(pk=assessment.pk), only=RECTIFICATION_PAPERS))
-    if _takes_the_ledger(plan):
+    if _should_file_ledger(plan):
         wanted += [entry for entry in of_plan(plan) if entry.kind == "rectify_ledger"]
     compare_copies(watched().filter(plan=plan, key__in=[entry.key for entry in wanted]))
     kinds = {"kind__in": [entry.kind for entry in wanted], "uploaded": False}
@@ -239,13 +249,16 @@ def _file_rectification(assessment: Assessment, progress: Progress) -> list[Pape
         if _was_filed_with_pdfs(plan):
             file_pdfs(plan, filed(), by, lambda done: progress(done, len(wanted) + 1))
     last = {paper.file_name: paper for paper in filed()}
-    # the PDF of an earlier making would contradict the Word file
+    # Leave out a PDF that is older than its Word file: it shows an earlier version.
     return [paper for name, paper in last.items() if paper.pk >= last.get(f"{name[:-4]}.docx", paper).pk]
 
 
-def _takes_the_ledger(plan: Plan) -> bool:
-    """Return whether all items are settled and no further supplement waits. One save may settle many deputies."""
-    waiting = Job.objects.filter(kind=RECTIFICATION_JOB, key__startswith=_key_stem(plan), state=Job.State.WAITING)
+def _should_file_ledger(plan: Plan) -> bool:
+    """Return whether the rectification ledger goes into this supplement: all items are settled, and no job waits.
+
+    One save can settle the items of many deputies and queue a job for each. Only the last job files the ledger.
+    """
+    waiting = Job.objects.filter(kind=RECTIFICATION_JOB, key__startswith=_job_key_prefix(plan), state=Job.State.WAITING)
     return not (waiting.exists() or Item.objects.filter(assessment__plan=plan).exclude(state__in=DONE).exists())
 
 
@@ -259,23 +272,30 @@ def supplement_rectification(assessment: Assessment, watch: Watch, progress: Pro
     return None
 
 
-# -- A supplement that was sealed by mistake, and a report upward that was never sent.
+# -- Undoing a supplement that was sealed by mistake, or a report upward that was never sent.
 
 
 @action(WITHDRAW_SUPPLEMENT)
 def withdraw_supplement(*, supplement: Supplement, reason: str, by: Membership) -> Logged[Supplement]:
-    """Its file stays, marked. Its papers that still count wait for a supplement again. Raises ReasonMissing."""
+    """Mark a supplement as withdrawn, and keep its file. Raises ReasonMissing.
+
+    Its papers become pending again, except those that were replaced since or are also in the year's bundle.
+    """
     supplement.withdrawn_because = given_reason(reason)
     supplement.save(update_fields=["withdrawn_because"])
-    sealed, before = set(digests_in(supplement).values()), set(digests_in(supplement.bundle).values())
-    again = [paper.pk for paper in papers(supplement.bundle.plan) if paper.sha256 in sealed - before]
-    Paper.objects.filter(pk__in=again).update(pending=True)
+    in_supplement, in_bundle = set(digests_in(supplement).values()), set(digests_in(supplement.bundle).values())
+    unsealed_ids = [paper.pk for paper in papers(supplement.bundle.plan) if paper.sha256 in in_supplement - in_bundle]
+    Paper.objects.filter(pk__in=unsealed_ids).update(pending=True)
     return Logged(supplement, {"sha256": supplement.sha256, "reason": supplement.withdrawn_because})
 
 
 @action(TAKE_BACK_REPORT)
 def take_back_upward(*, plan: Plan, reason: str, by: Membership) -> Logged[Plan]:
-    """The year is to be reported again; a finished one is only sealed. An issued letter stays. Raises ReasonMissing."""
+    """Delete the record of the report upward, so that the office has to report the year again.
+
+    A plan that was finished returns to the state "sealed". If the report was issued as a numbered letter, the letter
+    stays in the archive. Raises ReasonMissing.
+    """
     report = UpwardReport.objects.get(plan=plan)
     logged: Facts = {"reason": given_reason(reason), "addressee": report.addressee, "day": str(report.reported_on)}
     report.delete()
@@ -288,7 +308,7 @@ def take_back_upward(*, plan: Plan, reason: str, by: Membership) -> Logged[Plan]
         make_way(plan, "upward")
         follow_final(plan, "upward")
     if plan.state == PlanState.FINISHED:
-        filed_papers(plan)  # brings back the rows that were moved into a file
+        filed_papers(plan)  # restores the `Paper` rows that were moved out of the database (`PrunedPapers`)
         plan.state, plan.finished_at, plan.lock_version = PlanState.SEALED, None, plan.lock_version + 1
         plan.save(update_fields=["state", "finished_at", "lock_version"])
     return Logged(plan, logged)

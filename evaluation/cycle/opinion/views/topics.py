@@ -1,4 +1,4 @@
-"""The office's own additions to the list of topics."""
+"""The page on which an office adds its own topics and keywords to the list by which opinions are grouped."""
 
 from functools import partial
 
@@ -23,7 +23,7 @@ from evaluation.cycle.opinion.transitions import ADD_WORDS
 @require_http_methods(["GET", "POST"])
 @only_who_may(ADD_WORDS)
 def opinion_topics(request: MemberRequest) -> HttpResponse:
-    """`?title=` fills the form with the office's words for that topic, to be changed."""
+    """List the topics, and add keywords to one. `?title=` fills the form with the office's keywords for that topic."""
     congress, title = request.membership.congress, request.GET.get("title", "")
     own = list(OwnTopic.objects.filter(congress=congress))
     listed = {topic.title: topic for topic in topics_of_office(congress.pk).topics}
@@ -32,7 +32,7 @@ def opinion_topics(request: MemberRequest) -> HttpResponse:
     return answer(
         request,
         partial(arranging.add_topic_words, congress=congress, replaces=changed.title if changed else ""),
-        OwnTopicForm(posted(request), initial={"title": title, **(_entered(changed) if changed else {})}),
+        OwnTopicForm(posted(request), initial={"title": title, **(_initial_values(changed) if changed else {})}),
         template="opinion/topics.html",
         facts={"own": [(topic, listed[topic.title]) for topic in own], "usual": usual, "all": listed.values()},
         message=_("Saved."),
@@ -40,7 +40,7 @@ def opinion_topics(request: MemberRequest) -> HttpResponse:
     )
 
 
-def _entered(topic: OwnTopic) -> dict[str, str]:
+def _initial_values(topic: OwnTopic) -> dict[str, str]:
     nature = "" if topic.is_public is None else Nature.PUBLIC if topic.is_public else Nature.PROBLEM
     return {"words": topic.words, "is_public": nature}
 

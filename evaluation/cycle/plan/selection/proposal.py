@@ -1,4 +1,8 @@
-"""Proposes who should report under a plan by applying the coverage rule to earlier years' reports."""
+"""Proposes who should report under a plan by applying the coverage rule to earlier years' reports.
+
+The coverage rule says how often each deputy must report, such as once a term and within three years, and what share of
+the deputies reports each year. This module reads the data; `evaluation/base/roster/coverage.py` does the calculation.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -23,14 +27,15 @@ from evaluation.cycle.plan.states import Participation, PlanState, Stage
 
 
 def proposal(plan: Plan, group_id: int | None = None, mandates: Sequence[Mandate] = ()) -> Proposal | None:
-    """The coverage proposal for the plan's year; None when the plan states no coverage or has no term.
+    """Return who should report in the plan's year, or None if the plan has no coverage rule or no term.
 
-    `mandates`: those that are `eligible`, if the caller has read them. A group's proposal is its part of the whole.
+    With `group_id`, the proposal is made for all groups and then cut down to that group. A caller that has already
+    loaded `eligible(plan)` passes it as `mandates`, to save a query.
     """
-    asked = _asked(plan, None)
-    if asked is None:
+    inputs = _candidates_and_rule(plan, None)
+    if inputs is None:
         return None
-    candidates, rule = asked
+    candidates, rule = inputs
     if level := rules_of(plan).coverage.share_level:
         seats = mandates if mandates and group_id is None else eligible(plan)
         in_share = {seat.pk for seat in seats if getattr(seat, "in_share", False)}
@@ -45,9 +50,13 @@ def proposal(plan: Plan, group_id: int | None = None, mandates: Sequence[Mandate
 
 
 def covered(plan: Plan, group_id: int | None = None) -> list[tuple[str, int, int]]:
-    """(group, how many have reported in this term, this year's reports included, of how many)."""
-    asked = _asked(plan, group_id, on=date(plan.year, 12, 31))  # who is on leave changes none of these figures
-    groups = propose(asked[0], year=plan.year + 1, rule=asked[1]).groups if asked else ()
+    """Return for each group its name, how many have reported in this term including this year, and its size."""
+    # The day only decides who is on leave, which changes none of these figures.
+    inputs = _candidates_and_rule(plan, group_id, on=date(plan.year, 12, 31))
+    if inputs is None:
+        return []
+    candidates, rule = inputs
+    groups = propose(candidates, year=plan.year + 1, rule=rule).groups
     return [(group.group, group.reported, group.size) for group in groups]
 
 
@@ -55,7 +64,8 @@ def covered(plan: Plan, group_id: int | None = None) -> list[tuple[str, int, int
 class LeftOff:
     """Somebody who must report in the plan's year and is not on its list.
 
-    `last`: by when it was promised; `reported`: the years in which it was done; `leave`: the deferral on record.
+    `last` is the last year in which the rule lets the deputy report. `reported` holds the years of earlier reports.
+    `leave` is the reason why the deputy cannot report this year, or empty.
     """
 
     mandate: Mandate
@@ -65,11 +75,11 @@ class LeftOff:
 
 
 def left_off(plan: Plan, group_id: int | None = None) -> list[LeftOff]:
-    """Deputies who must report this year under the coverage rule but are missing from the list."""
-    asked = _asked(plan, group_id) if rules_of(plan).coverage.every_years else None
-    if asked is None:
+    """Return the deputies who must report this year under the coverage rule but are missing from the plan's list."""
+    inputs = _candidates_and_rule(plan, group_id) if rules_of(plan).coverage.every_years else None
+    if inputs is None:
         return []
-    candidates, rule = asked
+    candidates, rule = inputs
     chosen = set(plan.assessments.values_list("mandate_id", flat=True))
     missing = {key for caution in review(candidates, chosen, year=plan.year, rule=rule) for key in caution.keys}
     mandates = Mandate.objects.select_related("deputy", "group").in_bulk(missing)
@@ -86,14 +96,19 @@ def is_spread(plan: Plan) -> bool:
     return bool(rule.every_years or (rule.once_a_term and rule.share_a_year))
 
 
-def _asked(plan: Plan, group_id: int | None, on: date | None = None) -> tuple[list[Candidate], Rule] | None:
-    """The candidates and the coverage rule; None if the plan has no such rule or no term."""
-    return _candidates_and_rule((plan, group_id, on))
+def _candidates_and_rule(
+    plan: Plan, group_id: int | None, on: date | None = None
+) -> tuple[list[Candidate], Rule] | None:
+    """Return the deputies who could report and the coverage rule, or None if the plan has no such rule or no term.
+
+    Deputies who are on leave on the day `on` are deferred. It defaults to the first day of the meetings.
+    """
+    return _cached_candidates_and_rule((plan, group_id, on))
 
 
 @once_per_page
-def _candidates_and_rule(asked: tuple[Plan, int | None, date | None]) -> tuple[list[Candidate], Rule] | None:
-    plan, group_id, on = asked
+def _cached_candidates_and_rule(key: tuple[Plan, int | None, date | None]) -> tuple[list[Candidate], Rule] | None:
+    plan, group_id, on = key  # `once_per_page` caches functions of one argument
     rules = rules_of(plan)
     if plan.term is None or not is_spread(plan):
         return None
@@ -115,17 +130,17 @@ def _candidates_and_rule(asked: tuple[Plan, int | None, date | None]) -> tuple[l
 
 
 def proposed_mandates(plan: Plan, group_id: int | None = None, reader: Membership | None = None) -> list[Mandate]:
-    """The proposal's mandates in the order of the roster; where no coverage is stated, who has not reported yet.
+    """Return the proposed mandates in roster order. Without a coverage rule, these are all who have not reported yet.
 
-    Deputies who report again after a poor result come on top, as far as `reader` may know.
+    Deputies who must report again after a poor result are included too, if `reader` may know of that result.
     """
     mandates = list(eligible(plan, group_id))
-    found = proposal(plan, group_id, mandates)
-    if found is None:
+    proposed = proposal(plan, group_id, mandates)
+    if proposed is None:
         reported = years_heard(plan)
         chosen = {mandate.pk for mandate in mandates if not any(year <= plan.year for year in reported[mandate.pk])}
     else:
-        chosen = set(found.chosen)
+        chosen = set(proposed.chosen)
     again = reporting_again(plan, reader)
     return [mandate for mandate in mandates if mandate.pk in chosen or mandate.deputy_id in again]
 
@@ -136,10 +151,10 @@ def _reporting_seats(plan: Plan) -> QuerySet[Mandate]:
 
 
 def years_heard(plan: Plan, served: Mapping[int, Service] | None = None) -> dict[int, set[int]]:
-    """Return, by mandate ID, the years in which those who may report by this plan have done so in their term.
+    """Return, by mandate ID, the years of this term in which each deputy who may report under the plan has reported.
 
-    For a deputy of two levels these are the years that lie in both terms: one report is due if either seat needs it.
-    `served`: the `services` of their seats, if the caller has read them.
+    For a deputy with seats at two levels, only years that lie in both terms count, so a report is due if either seat
+    needs one. A caller that has already loaded the `services` of the seats passes them as `served`.
     """
     seats = _reporting_seats(plan)
     served = services(seats, heard_on(plan)) if served is None else served
@@ -154,9 +169,9 @@ def years_heard(plan: Plan, served: Mapping[int, Service] | None = None) -> dict
 
 
 def still_due(plan: Plan, reader: Membership | None = None) -> list[Mandate]:
-    """Return who has still to report after the plan's year: for the first time in the term, or again by its rule.
+    """Return who must still report after the plan's year: for the first time in the term, or again under the rule.
 
-    Deputies who report again after a poor result are among them, as far as `reader` may know.
+    Deputies who must report again after a poor result are included, if `reader` may know of that result.
     """
     rule, reported = rules_of(plan).coverage, years_heard(plan)
     again = reporting_again(plan, reader, year=plan.year + 1)
@@ -177,9 +192,10 @@ def deferred_in(congress_id: int, year: int) -> set[int]:
 
 
 def eligible(plan: Plan, group_id: int | None = None) -> QuerySet[Mandate]:
-    """A running mandate for everybody who may report by this plan.
+    """Return one current mandate for each deputy who may report under this plan.
 
-    Where its share is asked of one level, `in_share` says whether the deputy holds any seat at that level.
+    If the rule's yearly share applies to one level only, the annotation `in_share` says whether the deputy holds a seat
+    at that level.
     """
     mandates = _reporting_seats(plan).select_related("deputy", "group", "term")
     if plan.term_id:  # while the next term is entered ahead, two terms have mandates that have not ended
@@ -199,12 +215,12 @@ def _holds_seat_at(level: str) -> Exists:
 
 
 def replacements(leaving: Assessment) -> QuerySet[Mandate]:
-    """Who may report instead of a deputy: of the same group where there is one, and not in the plan yet."""
+    """Return who may report instead of this deputy: those not yet in the plan, of the same group if there is one."""
     listed = leaving.plan.assessments.exclude(mandate=None).values("mandate__deputy")
     return eligible(leaving.plan, leaving.group_id).exclude(deputy__in=listed)
 
 
 def heard_on(plan: Plan) -> date:
-    """The first day on which reports may be heard."""
+    """Return the first day scheduled for the meetings, or 31 December if the plan schedules none."""
     days = schedule_of(plan).get(Stage.MEETING)
     return days[0] if days else date(plan.year, 12, 31)

@@ -1,4 +1,7 @@
-"""The form for entering a signed tally sheet: the meeting, its totals, a row for each deputy, and who signed."""
+"""The form for entering a signed tally sheet: the meeting, its totals, a row for each deputy, and who signed.
+
+The clerk types the totals, uploads them in a spreadsheet, or types each ballot and lets the form add them up.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -34,12 +37,12 @@ MOST_REGISTERED = 9_999_999
 TOTALS = ("due", "present", "issued", "returned", "invalid")
 BALLOTS = ("ballots", "ballots_again")
 LONGEST_BALLOTS = 100_000  # characters
-AT_MEETING, LATER, NOT_YET = "at_meeting", "later", "not_yet"
+AT_MEETING, LATER, NOT_YET = "at_meeting", "later", "not_yet"  # when the deputies were told their results
 NOT_RATED = "not_rated"
-NO_VOTER, CAME, AWAY = "no", "came", "away"
+NO_VOTER, CAME, AWAY = "no", "came", "away"  # whether a rated deputy is also a voter, and if so was present
 
 
-def _ballots(label: Any) -> LongTextField:
+def _ballots_field(label: Any) -> LongTextField:
     box = forms.Textarea(attrs={"rows": 8, "spellcheck": "false"})
     return LongTextField(label=label, longest=LONGEST_BALLOTS, required=False, widget=box)
 
@@ -66,6 +69,7 @@ class FormRow:
 
     @property
     def wrong(self) -> list[forms.BoundField]:
+        """Return the fields of this row that have errors."""
         fields = self.delivery, *(cell for _column, cell in self.cells), self.voter
         return [field for field in fields if field is not None and field.errors]
 
@@ -92,8 +96,8 @@ class TallyForm(DetailFields):
     notified = forms.ChoiceField(widget=forms.RadioSelect)
     notified_on = DayField(label=_("If later, on which day"), required=False)
     scans = ScansField(label=_("Scans or photos of the signed sheet"))
-    ballots = _ballots(_("The ballots, one a line"))
-    ballots_again = _ballots(_("The same ballots again, in any order"))
+    ballots = _ballots_field(_("The ballots, one a line"))
+    ballots_again = _ballots_field(_("The same ballots again, in any order"))
 
     def __init__(
         self,
@@ -109,24 +113,27 @@ class TallyForm(DetailFields):
     ) -> None:
         """Build the fields for these deputies.
 
-        `voters` maps the assessments of deputies who also vote to CAME or AWAY. `before` is the tally sheet that is
-        being corrected; doubts that it already raised are not raised again. `read` holds the figures from an uploaded
-        spreadsheet.
+        - `expected` holds the assessment IDs of the deputies on the agenda, or on the sheet that is being corrected.
+        - `voters` maps the assessment IDs of deputies who also vote to CAME or AWAY.
+        - `before` is the tally sheet that is being corrected. The form asks the clerk to confirm unusual entries
+          ("doubts"), but not those that this sheet already had.
+        - `read` holds the figures from an uploaded spreadsheet.
         """
         super().__init__(*args, **kwargs)
         self.read = read or {}
         self.initial = {**self.initial, **self.read}
         self.rules = rules = rules_at(meeting) if meeting else rules_of(plan)
         self.before, self.keys, self.cells = before, mark_keys(rules.scale, rules.ballot), Cells(rules)
-        self.is_part = bool(meeting and meeting.voter_group)
+        self.is_part = bool(meeting and meeting.voter_group)  # the sheet has the votes of one group of voters only
         # `clean` fills these even if the form is incomplete: all fields, the rows, and the sums of typed ballots.
         self.figures: dict[str, Any] = {}
         self.rated: dict[Assessment, list[Counted]] = {}
         self.summed: dict[str, Any] = {}
         self.plan, self.meeting, self.deputies, self.expected = plan, meeting, deputies, expected
         self.columns = list(self.cells.columns.values())
+        # Deputies who also vote do not rate themselves, so each row asks whether the deputy is a voter.
         self.recuses = self.rules.own_line == "recused" and not rules.ballot.is_scored
-        self.width = len(self.columns) + 3 + self.recuses
+        self.width = len(self.columns) + 3 + self.recuses  # the number of columns in the page's table
         if self.rules.voters_share:
             self.fields["electorate"] = NumberField(
                 label=_("Registered voters in the constituency"), min_value=1, max_value=MOST_REGISTERED
@@ -135,10 +142,10 @@ class TallyForm(DetailFields):
             self.fields["ballots"].disabled = self.fields["ballots_again"].disabled = True
         if self.is_bound and self.data.get("ballots", "").strip():
             self.fields["returned"].required = False
-        self._ask_notified()
+        self._set_up_notified_field()
         self.ask_who_commented(rules)
         if meeting and not meeting.attendees.filter(presence=Presence.PRESENT).exists():
-            self._ask_about_guests(meeting)
+            self._add_absent_guests_field(meeting)
         if before or (meeting and meeting.tallies.exists()):
             self.fields["fault"] = forms.ChoiceField(
                 label=_("What was wrong with the earlier entry?"),
@@ -150,7 +157,7 @@ class TallyForm(DetailFields):
         for assessment in deputies:
             self._add_row(assessment, (voters or {}).get(assessment.pk, NO_VOTER))
 
-    def _ask_about_guests(self, meeting: Meeting) -> None:
+    def _add_absent_guests_field(self, meeting: Meeting) -> None:
         """Add a field for the guests who did not come. Without a sign-in, papers assume that the others attended."""
         if guests := list(guests_of(meeting).exclude(presence=Presence.LEAVE)):
             self.fields["guests_away"] = forms.TypedMultipleChoiceField(
@@ -163,10 +170,11 @@ class TallyForm(DetailFields):
                 widget=forms.CheckboxSelectMultiple,
             )
 
-    def _ask_notified(self) -> None:
+    def _set_up_notified_field(self) -> None:
+        """Set up the question of when the deputies were told their results, or hide it if it does not apply."""
         field: Any = self.fields["notified"]
-        # one group's votes are not announced separately from the whole
-        self.asks_notified = not (self.is_part or self._were_told_singly())
+        # The votes of one group of voters are announced only as part of the whole result.
+        self.asks_notified = not (self.is_part or self._were_told_separately())
         if not self.asks_notified:
             field.choices, field.initial, field.widget = [(NOT_YET, "")], NOT_YET, forms.HiddenInput()
             field.disabled = self.fields["notified_on"].disabled = True
@@ -179,12 +187,12 @@ class TallyForm(DetailFields):
                 "Results were to stay private. Even if they were announced, no one else can read them here."
             )
         choices[LATER] = pgettext_lazy("when deputies were told", "Later")
-        if self.initial.get("notified", NOT_YET) == NOT_YET:  # a telling cannot be undone here
+        if self.initial.get("notified", NOT_YET) == NOT_YET:  # this form cannot undo that deputies were told
             choices[NOT_YET] = pgettext_lazy("when deputies were told", "Not yet")
         field.choices, field.initial = list(choices.items()), AT_MEETING if public else NOT_YET
 
-    def _were_told_singly(self) -> bool:
-        """Return whether each deputy was told separately, so that the tally sheet has no common day of telling."""
+    def _were_told_separately(self) -> bool:
+        """Return whether each deputy was told separately, so that the tally sheet has no common day for all."""
         if not (self.before and self.meeting) or self.before.notified_on or self.meeting.adds_to_id:
             return False
         return not results_of(self.meeting).filter(notified_at=None).exists()
@@ -209,14 +217,14 @@ class TallyForm(DetailFields):
         return [
             FormRow(
                 about,
-                None if at else self[f"{about.code}-row"],
+                None if line else self[f"{about.code}-row"],
                 list(zip(self.columns, map(self.__getitem__, self.cells.of_line(key)), strict=True)),
-                self[f"{about.code}-voter"] if self.recuses and not at else None,
+                self[f"{about.code}-voter"] if self.recuses and not line else None,
                 key,
-                self.cells.line_names[at],
+                self.cells.line_names[line],
             )
             for about in self.deputies
-            for at, key in enumerate(self.cells.keys(about.code))
+            for line, key in enumerate(self.cells.keys(about.code))
         ]
 
     @property
@@ -236,14 +244,14 @@ class TallyForm(DetailFields):
             return data
         self.figures = dict(data)
         data |= self.cells.abstentions([about.code for about in self.deputies], data)
-        rated = self.rated = {assessment: row for assessment in self.deputies if (row := self._row(assessment))}
+        rated = self.rated = {assessment: row for assessment in self.deputies if (row := self._counts_of(assessment))}
         if data.get("notified") == LATER and not data.get("notified_on") and "notified_on" not in self.errors:
             self.add_error("notified_on", _("Enter the day on which the deputies were told."))
         if data.get("notified") == NOT_YET and data.get("notified_on"):
             self.add_error("notified_on", _("You chose “Not yet”. Clear this day, or choose “Later”."))
         if self.errors:
             return data
-        sheet = self._sheet(rated)
+        sheet = self._signed_sheet(rated)
         for mistake in mistakes_in(sheet, self.plan, self.rules):
             field = f"{mistake.deputy.code}-{mistake.field}" if mistake.deputy else mistake.field
             self.add_error(field or None, mistake.message)
@@ -260,7 +268,7 @@ class TallyForm(DetailFields):
     def _sum_ballots(self) -> None:
         """Add up the typed ballots. The sums fill the empty cells, and must agree with the cells that are filled."""
         data, name = self.cleaned_data, "ballots"
-        rated = [about for about in self.deputies if self._is_named(about) and not self._is_unrated(about)]
+        rated = [about for about in self.deputies if self._reports_here(about) and not self._is_off_ballot(about)]
         lines = len(rated) * len(self.cells.line_names)
         try:
             ballots = read_ballots(data.get(name, ""), lines, self.rules)
@@ -281,7 +289,11 @@ class TallyForm(DetailFields):
                 data[cell] = count
 
     def _times_typed(self, totals: SheetTotals) -> int:
-        """Return how often each ballot was typed. A correction without a recount keeps the earlier value."""
+        """Return how often each ballot was typed: 0 if only totals were entered, else 1 or 2.
+
+        Scores that were added up from a spreadsheet count as typed once. A correction without a recount keeps the
+        earlier value.
+        """
         if self.summed:
             return sum(bool(self.cleaned_data.get(name)) for name in BALLOTS)
         sums = {cell: figure for cell, figure in self.read.items() if cell != "issued"}
@@ -292,7 +304,7 @@ class TallyForm(DetailFields):
         is_mistyped = self.cleaned_data.get("fault") in {Fault.TYPING, Fault.GIVEN_OUT}  # nobody counted again
         return before.times_typed if before and (is_same or is_mistyped) else 0
 
-    def _row(self, assessment: Assessment) -> list[Counted]:
+    def _counts_of(self, assessment: Assessment) -> list[Counted]:
         """Return one subject's counts for each line of the ballot, or an empty list if it has no valid entry."""
         data, code = self.cleaned_data, assessment.code
         if any(cell in self.errors for cell in self.cells_of(code)):
@@ -303,7 +315,7 @@ class TallyForm(DetailFields):
                 self.add_error(f"{code}-row", _("This row has votes. Clear them, or say how the deputy reported."))
             return []
         if all(number is None for number in numbers):
-            if self._is_named(assessment) and not self._is_unrated(assessment):
+            if self._reports_here(assessment) and not self._is_off_ballot(assessment):
                 self.add_error(self.cells_of(code)[0], _("Enter this deputy's votes, or choose “Not rated here”."))
             return []
         voter = data.get(f"{code}-voter", NO_VOTER)
@@ -311,19 +323,25 @@ class TallyForm(DetailFields):
             self.cells.read(key, data, recused=voter != NO_VOTER, away=voter == AWAY) for key in self.cells.keys(code)
         ]
 
-    def _is_named(self, assessment: Assessment) -> bool:
-        """Return whether the deputy reported at this meeting even if the row is empty: by agenda, or by choice."""
+    def _reports_here(self, assessment: Assessment) -> bool:
+        """Return whether the deputy counts as reporting at this meeting, even if the row has no votes.
+
+        This is so if the deputy is `expected`, or if the clerk changed how the deputy reported. It is never so if
+        the clerk chose “Not rated here”.
+        """
         chosen = self.cleaned_data.get(f"{assessment.code}-row") or assessment.delivery
         return chosen != NOT_RATED and (assessment.pk in self.expected or chosen != assessment.delivery)
 
-    def _is_unrated(self, assessment: Assessment) -> bool:
+    def _is_off_ballot(self, assessment: Assessment) -> bool:
+        """Return whether the deputy reported in writing, under rules that keep written reports off the ballot."""
         chosen = self.cleaned_data.get(f"{assessment.code}-row") or assessment.delivery
         return chosen == Delivery.WRITTEN and not self.rules.written_on_ballot
 
-    def _writes_beside(self, assessment: Assessment, rated: Iterable[Assessment]) -> bool:
+    def _takes_written_report(self, assessment: Assessment, rated: Iterable[Assessment]) -> bool:
         """Return whether to assign an unrated written report to this meeting, when the meeting has no agenda.
 
-        It is assigned if a rated deputy is of the same constituency or group, where the plan holds meetings by those.
+        If the plan holds a meeting for each constituency or group, a rated deputy must be of the same one. Otherwise
+        any rated deputy is enough.
         """
 
         def place(about: Assessment) -> int | None:
@@ -331,9 +349,9 @@ class TallyForm(DetailFields):
                 return about.mandate.constituency_id if about.mandate else None
             return about.group_id if self.rules.evaluators == "voters" else None
 
-        return not self.expected and self._is_unrated(assessment) and place(assessment) in map(place, rated)
+        return not self.expected and self._is_off_ballot(assessment) and place(assessment) in map(place, rated)
 
-    def _sheet(self, rated: Mapping[Assessment, list[Counted]]) -> SignedSheet:
+    def _signed_sheet(self, rated: Mapping[Assessment, list[Counted]]) -> SignedSheet:
         data = self.cleaned_data
         at_meeting = data["notified"] == AT_MEETING
         figures: dict[str, Any] = {name: data[name] or 0 for name in TOTALS}
@@ -347,7 +365,9 @@ class TallyForm(DetailFields):
             ),
             totals=totals,
             times_typed=self._times_typed(totals),
-            unrated=tuple(other for other in others if self._is_named(other) or self._writes_beside(other, rated)),
+            unrated=tuple(
+                other for other in others if self._reports_here(other) or self._takes_written_report(other, rated)
+            ),
             electorate=data.get("electorate", 0),
             scrutineers=names_in(data["scrutineers"]),
             tellers=names_in(data["tellers"]),

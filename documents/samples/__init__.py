@@ -1,4 +1,4 @@
-"""Sample facts for every paper, under the county and the town scheme. All people and places are fictitious.
+"""Sample facts for every paper, for a county and for a town. All people and places are fictitious.
 
 The page about placeholders and the tests get them from `sample`.
 """

@@ -1,8 +1,10 @@
 """Proposes who reports this year so that every deputy meets their deadline.
 
-The town scheme (一) asks 每位代表在届内述职一次且在三年内完成, a third a year. Pure: no Django, no clock, no
-randomness. The stage `plan` builds the input with `queries.coverage_candidates`, shows `propose(...)` to the
-group leader, who edits it, and tells with `review(...)` what the edited list breaks.
+The scheme in `evaluation/cycle/plan/presets/town.toml` asks each deputy to report once a term and within three years
+(每位代表在届内述职一次且在三年内完成), a third of them each year.
+
+Pure: no Django, no clock, no randomness. The stage `plan` builds the input with `queries.coverage_candidates`, shows
+`propose(...)` to the group leader, who edits it, and tells with `review(...)` what the edited list breaks.
 
 Each level of deputies gets its share, rounded once, and that number is spread evenly over the groups.
 

@@ -1,4 +1,6 @@
-"""Voter representatives chosen broadly (town scheme 三: 选民代表要体现广泛性): village, trade, age, sex.
+"""Chooses voter representatives who differ in village, trade, age and sex.
+
+The scheme behind `evaluation/cycle/plan/presets/town.toml` asks for a broad choice (选民代表要体现广泛性).
 
 Pure: no Django, no clock, no randomness. What the scheme does not say is a house rule: the choice takes, one
 after the other, the person who stands for what is represented least so far; on a tie, the order of the list.

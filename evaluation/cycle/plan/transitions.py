@@ -47,7 +47,7 @@ def in_open_year(assessment: str = "assessment__") -> list[Condition]:
 
 
 def organiser_or_leader(by: Membership) -> Q:
-    """In the town scheme the group owns its round: its leader chooses, defers and replaces its deputies."""
+    """Where a group holds its own round, its leader too may choose, defer and replace its deputies."""
     return office(by) | leader(by)
 
 

@@ -52,8 +52,8 @@ def results() -> QuerySet[Result]:
 def visible_to(member: Membership) -> QuerySet[Result]:
     """The one rule for a result's grade and figures. A role that is not named here reads none.
 
-    - the office and the presidium, which receive them (town scheme 四（三）2); the leader of the group, and whoever
-      was named to inform the deputy
+    - the office and the presidium, which receive them; the leader of the group, and whoever was named to inform the
+      deputy
     - a teller: those of a vote in which they hold an office, until its meeting is over
     - announced at the meeting or published after it: those `IN_THE_HALL`, a deputy while holding a seat
     - public: the superior congress's office and presidium too

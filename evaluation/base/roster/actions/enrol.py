@@ -85,7 +85,7 @@ def enrol_deputies(*, congress: Congress, by: Membership, group: DeputyGroup | N
 
 @action(ENROL_VOTERS)
 def enrol_voters(*, group: DeputyGroup, by: Membership) -> Logged[list[Membership]]:
-    """Give the voter representatives of a group accounts and the role of collector (town scheme 四（一）5)."""
+    """Give the voter representatives of a group accounts and the role of collector, to collect voters' opinions."""
     congress = group.congress
     collecting = Membership.objects.filter(congress=congress, role=Role.COLLECTOR, ended_at=None)
     enrolled = set(collecting.values_list("voter_rep_id", flat=True))

@@ -93,7 +93,7 @@ class OtherTerm(models.Model):
 
 
 class DeputyGroup(models.Model):
-    """A group of deputies (代表小组). Under the town scheme, each group goes through the evaluation separately."""
+    """A group of deputies (代表小组). Where voters evaluate, each group goes through the evaluation separately."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="groups")
     name = models.CharField(_("name"), max_length=60)

@@ -35,7 +35,7 @@ class ListedPerson(models.Model):
 
 
 class VoterRep(ListedPerson):
-    """A voter delegate (选民代表), who rates deputies and, under the town scheme, also collects opinions."""
+    """A voter delegate (选民代表), who rates deputies and may also collect voters' opinions."""
 
     group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="voter_reps")
     constituency = models.ForeignKey(

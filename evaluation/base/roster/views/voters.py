@@ -35,7 +35,9 @@ from evaluation.base.roster.tables import ListedTable, StandingMembersTable, Vot
 # -- Pages for the lists of voter representatives and of those expected at a committee's meeting.
 
 
-USUAL = 30  # town scheme 三: 人数一般在30人左右; the plan of the year may say another number
+# The usual number of voter representatives, as `voters_about` in evaluation/cycle/plan/presets/town.toml.
+# The year's plan may set another number.
+USUAL = 30
 
 
 @require_safe

@@ -25,7 +25,7 @@ DAYS = st.dates(date(2004, 2, 1), date(2040, 11, 30))
 @pytest.mark.parametrize(
     ("day", "works"),
     [
-        (date(2019, 11, 20), True),  # a Wednesday: the day on which drafts are due in the town scheme
+        (date(2019, 11, 20), True),  # a Wednesday: the day on which drafts are due in the preset town.toml
         (date(2019, 10, 1), False),
         (date(2019, 10, 12), True),  # a Saturday worked for the National Day
         (date(2019, 10, 13), False),

@@ -1,4 +1,4 @@
-"""Every deputy once a term and within three years; the three years win, a third a year is the target (town scheme)."""
+"""Every deputy once a term and within three years; the three years win, a third a year is the target."""
 
 from collections import Counter
 from dataclasses import replace

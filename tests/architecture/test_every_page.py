@@ -31,6 +31,7 @@ OF_A_YEAR = {"figures as Excel": 35, "own_return as Excel": 35, "export_archive_
 # pages that gather a whole paper, and the table of the whole term
 DO_MORE = {"letter": 130, "write_paper": 130, "kept_copy": 130, "final_version of the office": 40, "term_table": 50}
 DO_MORE |= {"assessment": 60, "year_outcome": 50}  # they gather every stage of a year: see test_at_a_glance.py
+DO_MORE["points_of"] = 30  # one query for each source of points, beside a group leader's menu
 DO_MORE["own_return"] = DO_MORE["own_figures"] = OF_A_YEAR["own_return as Excel"]  # they show that whole file
 MACHINE_DATE = re.compile(r"\b20\d\d-\d\d-\d\d\b")
 END_TAG = b"&lt;/"  # as it stands in the XML of a cell

@@ -152,7 +152,7 @@ def reports_are_handed_in(plan: Plan) -> None:
 
 def reviews(clerk: Visitor, plan: Plan) -> None:
     """The first on its page; the others would be the same page again."""
-    clerk.opens("/").presses("去办理").presses("沈清和").presses("审阅").presses("通过报告")
+    clerk.opens("/").presses("去办理").presses("沈清和").presses("通过报告")
     for report in DutyReport.objects.filter(assessment__plan=plan, state="submitted"):
         accept_report(report=report, by=system_membership(plan.congress))
 

@@ -151,8 +151,12 @@ def reports_are_handed_in(plan: Plan) -> None:
 
 
 def reviews(clerk: Visitor, plan: Plan) -> None:
-    """The first on its page; the others would be the same page again."""
-    clerk.opens("/").presses("去办理").presses("沈清和").presses("通过报告")
+    """The first is read beside the sheet; the others would be the same steps again."""
+    clerk.opens("/").presses("去办理").page.get_by_role("link", name="正文", exact=True).first.click()
+    clerk.page.locator("[data-chosen] select").wait_for()
+    clerk.page.get_by_role("button", name="通过，看下一份").click()
+    clerk.presses("保存")
+    assert DutyReport.objects.filter(state="accepted").exists()
     for report in DutyReport.objects.filter(assessment__plan=plan, state="submitted"):
         accept_report(report=report, by=system_membership(plan.congress))
 

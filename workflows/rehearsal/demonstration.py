@@ -19,7 +19,7 @@ from evaluation.cycle.plan.own_steps.actions import StepTerms, add_own_step
 from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.plan.states import Concerns, Process, Stage
 from evaluation.cycle.result.own_steps.actions import record_step
-from workflows.rehearsal import departments, last_year
+from workflows.rehearsal import departments, last_year, names
 from workflows.rehearsal.clock import SHANGHAI, made_up_time
 from workflows.rehearsal.duty_year import bring_in_ledger, live_a_year
 from workflows.rehearsal.earlier_reports import bring_in_earlier_reports
@@ -30,7 +30,7 @@ from workflows.rehearsal.returns import release_own_return, take_in_returns
 from workflows.rehearsal.stations import open_stations, publish
 from workflows.rehearsal.suggestions import raise_suggestions
 from workflows.rehearsal.world import Office, World, bring_in, create_world, draw_up
-from workflows.rehearsal.year import BEGINS
+from workflows.rehearsal.year import BEGINS, NONE, Tables
 
 SEED = 7
 CARRY_OUT = "rectification.carry_out"
@@ -51,7 +51,7 @@ DAYS = {
 _WITH_POSTER = {"channels": ["visit", "forum", "web"]}  # so that one opinion can be followed by its look-up code
 _AS_THE_SCHEME = {"demanded": [], "objections": False}  # the county's year ends with its choice
 REVIEW_AGO, PROJECTS_AGO = 100, 12  # days since they were begun
-REPORTING_FIRST = 6  # deputies of the first town; the first start waits for their year
+FIRST_GROUPS = names.GROUPS[:2]  # the first town is small, because the first start waits for its year
 TIME_TO_POST = timedelta(days=10)
 EVENING = time(20)  # every activity of the day has begun
 
@@ -136,14 +136,21 @@ def _year(world: World, on_progress: OnProgress, *, year: int, until: str, most:
         world.plan = plan
     else:
         if not world.congress.deputies.exists():
-            bring_in(world, None, None)
-        draw_up(world, year, most=REPORTING_FIRST if world.office.code == FIRST_TOWN else None)
+            bring_in(world, *_tables(world))
+        draw_up(world, year)
     play(world, on_progress, until=until, most=most)
     if until == CARRY_OUT:
         play(world, on_progress, beside=CARRY_OUT)
         spread_over_stages(world)
         _begin_own_step(world)
     _open_accounts(world, password)
+
+
+def _tables(world: World) -> Tables:
+    if world.office.code != FIRST_TOWN:
+        return NONE
+    chance, year = world.chance, world.clock.today.year
+    return names.town_deputies(chance, year, groups=FIRST_GROUPS), names.town_voters(chance, year, groups=FIRST_GROUPS)
 
 
 def _begin_own_step(world: World) -> None:

@@ -79,12 +79,12 @@ def county_attendance(chance: Random, _year: int, *, leaders: Sequence[tuple[str
     return _csv(("序号", "姓名", "职务", "备注"), rows)
 
 
-def town_deputies(chance: Random, year: int) -> bytes:
+def town_deputies(chance: Random, year: int, *, groups: Sequence[str] = ()) -> bytes:
     """Town and district deputies in their groups, the first of each its leader; two thirds reported before."""
     names = Names(chance, DEPUTY)
     head = ("序号", "姓名", "性别", "代表小组", "选区", "代表层级", "小组职务", "联系电话", "已述职年度")
     rows: list[Row] = []
-    for group in GROUPS:
+    for group in groups or GROUPS:
         for place in range(DEPUTIES_A_GROUP):
             level = "区人大代表" if place % 5 == 4 else "镇人大代表"  # noqa: PLR2004 - every fifth
             office = "组长" if place == 0 else ""
@@ -105,7 +105,7 @@ def town_deputies(chance: Random, year: int) -> bytes:
     return _csv(head, rows)
 
 
-def town_voters(chance: Random, _year: int) -> bytes:
+def town_voters(chance: Random, _year: int, *, groups: Sequence[str] = ()) -> bytes:
     names = Names(chance, VOTER)
     rows = [
         (
@@ -117,7 +117,7 @@ def town_voters(chance: Random, _year: int) -> bytes:
             chance.choice("男女"),
             _phone(chance),
         )
-        for group in GROUPS
+        for group in groups or GROUPS
         for n in range(1, VOTERS_A_GROUP + 1)
     ]
     return _csv(("序号", "姓名", "所属小组", "身份", "村", "性别", "电话"), rows)

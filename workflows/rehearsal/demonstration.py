@@ -156,9 +156,7 @@ def _tables(world: World) -> Tables:
 def _begin_own_step(world: World) -> None:
     """Each group is to post its results in its villages, and the first has done so."""
     by, today = world.organiser, world.clock.today
-    terms = StepTerms(
-        "在选区张榜公布评议结果", after=Stage.MEETING, concerns=Concerns.GROUPS, due_on=today + TIME_TO_POST
-    )
+    terms = StepTerms("张榜公布", after=Stage.MEETING, concerns=Concerns.GROUPS, due_on=today + TIME_TO_POST)
     step = add_own_step(plan=world.plan, terms=terms, by=by)
     record_step(step=step, about=world.plan.assessments.earliest("order", "pk").group, day=today, by=by)
 

@@ -72,9 +72,9 @@ def shows_all_that_it_promises():
 def first_town_has_something_to_say():
     clerk, plan = Client(), Plan.objects.get(congress__code="qinghe", process="cycle")
     clerk.post(reverse("sign_in"), {"username": "qinghe-organiser", "password": PASSWORD})
-    home, year = clerk.get("/").text, clerk.get(reverse("year_of", args=[plan.code])).text
-    assert [words for words in ("逾期", "在选区张榜公布评议结果") if words not in home] == []
-    assert [words for words in ("称职", "生活用水问题") if words not in year] == []
+    home, year = clerk.get("/").text, clerk.get(reverse("year_outcome", args=[plan.code])).text
+    assert [words for words in ("逾期", "张榜公布") if words not in home] == []
+    assert [words for words in ("生活用水", "路灯") if words not in year] == []
     assert (plan.matters.count(), plan.assessments.filter(result=None).count()) == (2, 0)
 
 

@@ -35,7 +35,7 @@ from evaluation.cycle.result.actions import announce_results
 from evaluation.outcomes.figures.returns.contents import LevelFigures
 from tests.demonstration import made_up_town
 from tests.e2e.browser import Visitor
-from tests.e2e.conftest import DESK, Opens
+from tests.e2e.conftest import Opens
 from tests.evaluation.cycle.meeting.hall import Hall
 from tests.evaluation.cycle.single.typed import hold
 from tests.evaluation.outcomes.figures.county.office import County
@@ -49,7 +49,6 @@ from voting.actions.end_casting import end_casting
 
 FOLDER = Path(os.environ.get("GALLERY", Path(__file__).parents[2] / "docs" / "pictures"))
 COLOURS = 48  # calm pages need few; a picture stays under 60 KB
-TALLEST = 1600
 LANGUAGES = ("zh-hans", "en")
 
 
@@ -67,6 +66,7 @@ SHOTS = (  # in the order of the year, which is rehearsed only once
     Shot("opinions", "cycle.opinions", "opinion_sheet"),
     Shot("feedback", "outcome.feed_back", "telling_sheet"),
     Shot("year", "rectification.carry_out", "year_of"),
+    Shot("matters", "rectification.carry_out", "matters_sheet"),
     Shot("papers", "", "list_papers"),
     Shot("archive", "", "archive"),
     Shot("copy-plan", "", "copy_plan"),
@@ -77,11 +77,8 @@ def _take(desk: Opens, who: Membership | None, path: str, name: str) -> None:
     """Save a picture of the page at `path` in each language."""
     for language in LANGUAGES:
         visitor = desk(who, language=language).opens(path)
-        # In a window as tall as the page, the bar with the save button covers no field.
-        height = visitor.page.evaluate("document.documentElement.scrollHeight")
-        visitor.page.set_viewport_size({**DESK["viewport"], "height": height})
+        expect(visitor.page.locator("[hx-trigger=load]")).to_have_count(0)
         _keep(visitor, f"{name}-desk-{language[:2]}.png")
-        visitor.page.set_viewport_size(DESK["viewport"])
 
 
 def test_pictures_of_the_year(rehearsed: Callable[[str], Year], desk: Opens) -> None:
@@ -207,8 +204,7 @@ def test_pictures_of_papers(name: str, kind: str, scheme: str, facts: dict[str, 
 
 def _keep(visitor: Visitor, name: str) -> None:
     FOLDER.mkdir(exist_ok=True)
-    picture: Image.Image = Image.open(BytesIO(visitor.page.screenshot(full_page=True)))
-    picture = picture.crop((0, 0, picture.width, min(picture.height, TALLEST)))
+    picture: Image.Image = Image.open(BytesIO(visitor.page.screenshot()))
     few = picture.convert("RGB").quantize(COLOURS, dither=Image.Dither.NONE)
     few.save(FOLDER / name, optimize=True)
     few.close()

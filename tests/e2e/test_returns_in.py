@@ -6,6 +6,7 @@ from django.utils import timezone
 from documents.tables import MEDIA_TYPE
 from evaluation.base.roster.models import Congress, Term
 from evaluation.base.roster.states import Level
+from evaluation.outcomes.figures.models import ReturnFile
 from evaluation.outcomes.figures.returns.queries import current_returns
 from tests.e2e.counting import Effort
 from tests.people import make_deputy
@@ -18,6 +19,16 @@ HEADER = ["姓名", "代表层级", "参评人数", "满意", "基本满意", "�
 def file_of(town, *rows):
     sheet = [[f"{town}{timezone.localdate().year}年度述职评议情况统计表"], HEADER, *rows]
     return {"name": f"{town}.xlsx", "mimeType": MEDIA_TYPE, "buffer": xlsx(sheet)}
+
+
+def test_the_rows_of_one_file_among_several_are_opened_with_one_click(people, desk):
+    files = [file_of(town, ["唐小溪", "镇", 21, 18, 2, 0]) for town in ("青禾镇", "白石镇")]
+    clerk = desk(people.superior).opens("/returns/in/")
+    clerk.page.locator("input[type=file]").set_input_files(files)
+    clerk.page.wait_for_url("**/preview/")
+    assert clerk.page.locator(".as-read").count() == 0
+    clerk.presses("读取结果")
+    assert (clerk.page.locator(".as-read").count(), ReturnFile.objects.exclude(waits_for=None).count()) == (1, 2)
 
 
 def test_fifteen_files_are_saved_in_three_clicks_with_the_countys_own_deputies(people, desk, phone):

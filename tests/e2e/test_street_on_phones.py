@@ -37,7 +37,7 @@ FIGURES = (  # counted by hand from the story
     "意见38条",  # two of the forty are set aside
     "有1条转交有关机关处理",
     "肯定性意见10条",
-    "问题和建议25条",
+    "问题和建议26条",  # with the one that was referred
     "5名代表均已",
     "测评票29张",
     "有效票29张",
@@ -46,7 +46,7 @@ FIGURES = (  # counted by hand from the story
     "不称职29票次",
     "“优秀”的3人，“称职”的1人，“不称职”的1人",
     f"{street.FIVE[-1]} | 区人大代表 | 0 | 0 | 0 | 29 | 0 | 0 | 不称职 | 3 | 3",
-    "问题12项",
+    "问题13项",
     "销号后群众有异议1项（其中经核实维持销号1项）",  # the other dispute came before the sign-off
 )
 

@@ -119,5 +119,5 @@ def test_from_the_empty_editor_to_the_report_upward(people, desk, phone, setting
     problems.closes(clerk, about)
 
     report = problems.reads_report_upward(clerk, about)
-    assert "共梳理问题5项，已办结4项，销号后群众有异议1项" in report
+    assert "共梳理问题6项，已办结4项，销号后群众有异议1项" in report  # the sixth was referred
     assert all(matter in report for matter in MATTERS)

@@ -36,5 +36,5 @@ def test_a_suggested_name_mends_every_row(people: People, desk: Opens, phone: Op
         clerk.sees(f"改为{name}")
     clerk.page.get_by_role("button", name=f"改为{name}").first.click()
     clerk.page.locator("button[name=confirm]").click()
-    clerk.page.wait_for_url("**/opinions/")
+    clerk.page.wait_for_url("**/opinions/of/**")
     assert Opinion.objects.count() == 2

@@ -6,7 +6,7 @@ from django.utils import timezone
 from documents.tables import MEDIA_TYPE
 from evaluation.base.roster.models import Congress, Term
 from evaluation.base.roster.states import Level
-from evaluation.outcomes.figures.models import ReturnFile
+from evaluation.outcomes.figures.returns.models import ReturnFile
 from evaluation.outcomes.figures.returns.queries import current_returns
 from tests.e2e.counting import Effort
 from tests.people import make_deputy

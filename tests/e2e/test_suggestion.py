@@ -77,5 +77,5 @@ def test_the_hand_over_meeting_settles_a_table(people: People, desk: Opens, phon
     )
 
     # then everybody can look up the rules and the promises, also on a phone
-    office.opens("/suggestions/rules/").presses("上海市").sees("第十四条").presses("修改规则")
+    office.opens("/suggestions/rules/").presses("上海市").sees("第十五条").presses("修改规则")
     phone(people.deputy).opens("/suggestions/?show=open").opens("/suggestions/promises/").opens("/suggestions/rules/")

@@ -278,7 +278,7 @@ def test_a_year_says_what_happened_and_always_has_a_next_step(scheme, seed, keys
 @pytest.mark.django_db(transaction=True)
 def test_the_year_ends_though_problems_were_raised_about_the_deputy_who_resigns(tmp_path, monkeypatch):
     problems = [(text, topic, is_problem) for text, topic, is_problem in texts.OPINIONS if is_problem]
-    monkeypatch.setattr(texts, "OPINIONS", problems)
+    monkeypatch.setattr(texts, "OPINIONS", problems * 2)  # up to four are drawn for a deputy
     chance = Random(1)  # noqa: S311 - made-up people
     with made_up_time(date(2026, 11, 2), chance) as clock:
         mishaps = Mishaps.seeded({Mishap.RESIGNED}, 1)

@@ -128,7 +128,8 @@ def test_one_save_words_merges_and_declines_and_each_is_taken_back(assessment, f
     assert "一并整改：通村公路积水" in looked_up(LAMPS)
     assert ("属省级规划事项" in looked_up(EXIT), "问题解决了吗" in looked_up(EXIT)) == (True, False)
     assert ("共梳理问题4项" in upward(), ROAD in upward(), WATER in upward()) == (True, False, False)
-    office.post(reverse("take_back_decision", args=[assessment.code, Decision.objects.last().pk]))
+    declined = Decision.objects.get(outcome="not_taken_up")
+    office.post(reverse("take_back_decision", args=[assessment.code, declined.pk]))
     office.post(reverse("unlist_item", args=[Item.objects.get().code]))
     assert account_of(assessment).counts == ProblemCounts(undecided=5)
     with pytest.raises(WorkBegun):

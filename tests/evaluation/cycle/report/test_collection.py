@@ -80,7 +80,7 @@ def cells(table):
 
 
 def page(people, plan):
-    return sign_in(people.insider).get(reverse("list_papers", args=[plan.code])).text
+    return sign_in(people.insider).get(reverse("list_papers", args=[plan.code]), {"paper": "report_collection"}).text
 
 
 def test_a_report_keeps_its_title_byline_table_and_picture_and_gets_nothing_added(people, plan):

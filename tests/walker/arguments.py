@@ -71,6 +71,7 @@ from evaluation.cycle.plan.actions.bare_names import TypedName
 from evaluation.cycle.plan.actions.single_meetings import joinable_years
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.own_steps.actions import StepTerms, add_own_step, change_own_step
+from evaluation.cycle.plan.queries import taking_part
 from evaluation.cycle.plan.selection.matching import bare_names, free_mandates
 from evaluation.cycle.rectification.actions.deciding import decide_problem
 from evaluation.cycle.rectification.actions.items import confirm_item
@@ -366,7 +367,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         arrange_about_nobody: {"placings": [Placing([], Nature.PUBLIC, label="路灯")]},
         split_about_nobody: {"origin": _about_nobody, "parts": ["路不平"]},
         add_subject: {
-            "assessment": lambda row: row.plan.assessments.exclude(pk=row.assessment_id).last() or Assessment(),
+            "assessment": lambda row: taking_part(row.plan).exclude(pk=row.assessment_id).last() or Assessment(),
         },
         correct_opinion: {"text": "路灯不亮"},
         reword_raised: {"origin": _something_raised},

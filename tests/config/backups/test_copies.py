@@ -107,6 +107,11 @@ def clerk(people, signed_in):
     return lambda: signed_in(people.superior)
 
 
+def warnings_for(clerk):
+    """The home page also names the last backup when all is well."""
+    return " ".join(sign.words for sign in clerk().get("/").context["signs"])
+
+
 @pytest.fixture
 def stick(tmp_path, monkeypatch, clerk, computer):
     """The program's folder on a stick that the clerk has chosen."""
@@ -311,7 +316,7 @@ def test_every_copy_goes_to_the_second_place_and_opens_with_the_key(stick, work,
     with backup.unpacked(file, KEY) as folder:
         assert deputies_in(folder / backup.SQLITE) == Deputy.objects.count()
         assert (folder / "files/papers/plan.docx").read_bytes() == b"plan"
-    assert "本机磁盘之外" not in clerk().get("/").text
+    assert "本机磁盘之外" not in warnings_for(clerk)
 
 
 def test_the_second_place_keeps_seven_and_six_months_and_what_others_put_there(stick, work, computer):
@@ -333,7 +338,7 @@ def test_a_stick_that_was_away_gets_what_it_missed_and_another_one_gets_nothing(
     work(DAY)
     away = stick.rename(stick.parent.parent / "in the safe")
     work(DAY)
-    assert "本机磁盘之外" not in clerk().get("/").text
+    assert "本机磁盘之外" not in warnings_for(clerk)
     assert "目前未连接" in clerk().get(reverse("back_up")).text
     work(8 * DAY)
     assert not list(stick.parent.iterdir())
@@ -464,7 +469,7 @@ def test_a_folder_on_the_same_disk_or_a_download_leaves_the_to_do_until_one_is_c
     assert numbers_in(second_place.chosen_folder()) == [1]
     assert all(words in clerk().get("/").text for words in ("本机磁盘之外还没有备份", "就在本机磁盘上"))
     clerk().post(reverse("carried_away"))
-    assert "本机磁盘之外" not in clerk().get("/").text
+    assert "本机磁盘之外" not in warnings_for(clerk)
 
 
 def test_an_old_download_that_is_carried_away_counts_with_its_own_day(clerk, work):
@@ -473,7 +478,7 @@ def test_an_old_download_that_is_carried_away_counts_with_its_own_day(clerk, wor
     health.backed_up()
     work(8 * DAY)
     clerk().post(reverse("carried_away"))
-    assert "本机磁盘之外最近的备份" in clerk().get("/").text
+    assert "本机磁盘之外最近的备份" in warnings_for(clerk)
 
 
 @pytest.mark.parametrize("answer", ["yes", "no"])
@@ -484,7 +489,7 @@ def test_the_clerk_is_asked_about_a_place_whose_disk_is_unknown(tmp_path, clerk,
     assert second_place.chosen_folder() is None
     clerk().post(reverse("second_place"), {"folder": tmp_path, "off_the_disk": answer})
     work(HOUR)
-    assert ("本机磁盘之外" in clerk().get("/").text) == (answer == "no")
+    assert ("本机磁盘之外" in warnings_for(clerk)) == (answer == "no")
 
 
 @pytest.mark.parametrize("spoil", [lambda whole: whole[:1000], lambda whole: whole[:1000] + bytes(9) + whole[1009:]])
@@ -507,7 +512,7 @@ def test_a_former_place_on_the_same_disk_is_not_taken_for_the_stick(stick, work,
     work(DAY)
     away.rename(stick)
     work(9 * DAY)
-    assert (list(former.iterdir()), "本机磁盘之外" in clerk().get("/").text) == ([], False)
+    assert (list(former.iterdir()), "本机磁盘之外" in warnings_for(clerk)) == ([], False)
 
 
 def test_a_new_second_place_gets_the_data_as_it_is_now(people, work, request):
@@ -522,7 +527,7 @@ def test_a_new_second_place_gets_the_data_as_it_is_now(people, work, request):
 
 def test_a_second_partition_that_the_last_release_trusted_is_warned_of(stick, work, clerk, data, monkeypatch):
     (data / "copies/left-the-disk.json").write_text(json.dumps([timezone.now().isoformat(), 1, keys.key_in_use()]))
-    assert "本机磁盘之外" not in clerk().get("/").text
+    assert "本机磁盘之外" not in warnings_for(clerk)
     monkeypatch.setattr(disks, "is_off_the_disk", lambda _folder: False)
     work(HOUR)
     assert "本机磁盘之外还没有备份" in clerk().get("/").text

@@ -42,34 +42,33 @@ def _choose(items, root, seed):
     gate = [item for item in items if _is(item, "gate")]
     rest = [item for item in items if _cost(item) and not _is(item, "gate") and not _is(item, "faults")]
     drawn = slice_of(seed)
-    in_slice = [item for item in rest if slice_of(together_with(item)) == drawn]
-
     changed = _changed_files(root)
     places = {_tests_of(file, root) for file in changed} - {None}
     groups = defaultdict(list)
     for item in rest:
-        if _places_of(item, places) and slice_of(together_with(item)) != drawn:
+        if _places_of(item, places) or slice_of(together_with(item)) == drawn:
             groups[together_with(item)].append(item)
 
-    def turn(name):  # a test that was changed itself comes first
-        return name.partition("::")[0] not in changed, crc32(f"{seed}{name}".encode()), name
+    def turn(name):  # the slice comes first, then a test that was changed itself
+        return slice_of(name) != drawn, name.partition("::")[0] not in changed, crc32(f"{seed}{name}".encode()), name
 
-    room, touched, left_out = BUDGET - _cost(*in_slice), [], []
+    room, taken, left_out = BUDGET, [], []
     for name in sorted(groups, key=turn):
         if (cost := _cost(*groups[name])) <= room:
             room -= cost
-            touched += groups[name]
+            taken += groups[name]
         else:
             left_out += groups[name]
 
-    said = [f"Chosen: the gate, {len(in_slice)} tests of slice {drawn}, and {len(touched)} of what was changed last."]
+    sliced = sum(slice_of(together_with(item)) == drawn for item in taken)
+    said = [f"Chosen: the gate, {sliced} tests of slice {drawn}, and {len(taken) - sliced} of what was changed last."]
     if left_out:
-        counts = Counter(max(_places_of(item, places), key=len) for item in left_out)
-        said.append(f"Left out of what was changed, for want of {round(_cost(*left_out) / 60)} more minutes:")
+        counts = Counter(max(_places_of(item, places), key=len, default=item.location[0]) for item in left_out)
+        said.append(f"Left out, for want of {round(_cost(*left_out) / 60)} more minutes:")
         said += [
             f"  {count} of make part PART={place.removeprefix('tests/')}" for place, count in sorted(counts.items())
         ]
-    return [*gate, *in_slice, *touched], said
+    return [*gate, *taken], said
 
 
 def _is(item, marker):

@@ -1,4 +1,4 @@
-"""How long tests take on a 2 GHz Xeon with both cores busy, as `durations.txt` records it.
+"""How long tests take with three of them running on two cores, as `durations.txt` records it.
 
 pytest --record-durations …     writes down what the tests of this run took, and keeps the other lines
 """

@@ -81,6 +81,15 @@ def test_what_does_not_fit_is_named_and_a_changed_test_comes_first(project):
 
 
 @pytest.mark.needs("git")
+def test_a_slice_that_is_too_long_is_cut_to_the_budget(project):
+    sweeps = "import pytest\n@pytest.mark.sweep\n@pytest.mark.parametrize('n', range(2000))\ndef test_sweep(n): pass\n"
+    write(project, {"tests/voting/test_many.py": sweeps})
+    tests, said = chosen(project)
+    assert len(tests) == choosing.BUDGET // durations.UNKNOWN["sweep"]
+    assert "of make part PART=voting/test_many.py" in said
+
+
+@pytest.mark.needs("git")
 def test_a_run_records_its_own_tests_and_keeps_the_others(project):
     sweep = "import pytest\n@pytest.mark.sweep\ndef test_sweep(): pass\n"
     write(project, {"test_a.py": SLOW, "test_b.py": sweep, "record": "9 test_a.py::test_slow\n7 test_c.py::test_c\n"})

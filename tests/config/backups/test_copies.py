@@ -109,7 +109,7 @@ def clerk(people, signed_in):
 
 def warnings_for(clerk):
     """The home page also names the last backup when all is well."""
-    return " ".join(sign.words for sign in clerk().get("/").context["signs"])
+    return " ".join(str(sign.words) for sign in clerk().get("/").context["signs"])
 
 
 @pytest.fixture

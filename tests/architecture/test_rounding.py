@@ -17,6 +17,7 @@ NO_FIGURES = {  # file, or file:function → why it may round in another way
     "documents/layout/*": "lengths on a page",
     "documents/pictures/*": "lengths in a picture",
     "documents/sandbox/picture.py:*": "pixels",
+    "documents/sandbox/shapes.py:*": "the size and the turn of a picture",
     "voting/slips/sheet.py:*": "lengths on a page",
     "documents/facts/suggestions.py:bar": "the length of a bar",
     "evaluation/cycle/meeting/presenters/outcome.py:middle": "the length of a bar",

@@ -1,7 +1,7 @@
 """Who is who in a rehearsal: a congress with its people, set up as an administrator would."""
 
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from pathlib import Path
@@ -71,7 +71,7 @@ OFFICES = {
     "departments": Office("departments", "yunlan", "云岚县人大常委会", Level.COUNTY),
 }
 TABLE_NAMES = {"deputies": "代表名册", "voters": "选民代表名单", "attendance": "应到人员名单"}
-TABLES = {
+TABLES: dict[str, Sequence[tuple[str, Callable[[Random, int], bytes]]]] = {
     "county": (("deputies", names.county_deputies), ("attendance", names.county_attendance)),
     "town": (("deputies", names.town_deputies), ("voters", names.town_voters)),
 }

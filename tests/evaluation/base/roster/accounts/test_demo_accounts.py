@@ -36,7 +36,7 @@ def is_refused(client, click=CLICK):
 def test_one_click_signs_in_and_the_page_says_what_is_to_be_seen(organiser):
     client = here()
     page = client.get(reverse("sign_in"), CLICK).text
-    assert "有待审核的述职报告" in page
+    assert "一项逾期的整改措施" in page
     assert PASSWORD not in page
     assert not get_user(client).is_authenticated  # not by GET
     assert client.post(reverse("sign_in"), CLICK | {"next": "/tour/"})["Location"] == "/tour/"

@@ -196,7 +196,7 @@ def methods(report: PresidiumReport) -> str:
     steps = (
         (_before_the_meeting(report), _prepared(report)),
         (at_meeting, _at_the_meeting(report)),
-        (f"会后反馈结果{'、制定措施' * bool(report.planned)}", _followed_up(report)),
+        (_after_the_meeting(report), _followed_up(report)),
     )
     done = [(lead, said) for lead, said in steps if said]
     if len(done) == 1 and not shared.has_plan and done[0][0] == at_meeting and not (report.answered or report.voiced):
@@ -241,6 +241,12 @@ def _at_the_meeting(report: PresidiumReport) -> str:
 def _is_fed_back(report: PresidiumReport) -> bool:
     shared = report.round
     return report.all_told and not (shared.announced or report.all_told_in_hall)
+
+
+def _after_the_meeting(report: PresidiumReport) -> str:
+    is_told = _is_fed_back(report) or bool(report.letters)
+    done = {"反馈结果": is_told, "开展约谈": report.talks and not is_told, "制定措施": report.planned}
+    return "会后" + "、".join(words for words, is_done in done.items() if is_done)
 
 
 def _followed_up(report: PresidiumReport) -> str:

@@ -196,7 +196,8 @@ def _names(text: Text, known: Known) -> Iterator[Saying]:
     """The order of speaking wherever all are named, and no body that does not exist."""
     whole = "\n".join(text.lines)
     names = known.meetings.get(text.about, known.deputies)
-    heard = re.sub("研究确定[^。]*。", "", whole)  # the commended stand in the order of the decision
+    # the commended stand in the order of the decision, and those who objected are named before the list
+    heard = re.sub(r"研究确定[^。]*。|\w+代表于\w+对测评结果提出异议", "", whole)
     places = {name: heard.find(name) for name in names}
     if len(names) > 1 and min(places.values()) >= 0:
         yield ("述职顺序", text.about), "、".join(sorted(names, key=places.__getitem__))

@@ -28,7 +28,7 @@ call_command(Command(), verbosity=0)
 """
 # An upgrade leaves these for the release before, which still runs meanwhile. A new installation needs none of them.
 RETIRED_TABLES = ("roster_rosterimport", "roster_uploadedtable")
-RETIRED_COLUMNS = {"opinion_opinion": "is_checked", "opinion_opiniontopic": "listed_as"}
+RETIRED_COLUMNS = {"opinion_opiniontopic": "listed_as"}
 
 
 def made_of(data: Path) -> dict[str, set[str]]:

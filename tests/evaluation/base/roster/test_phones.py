@@ -55,7 +55,7 @@ def presses(people, settings, monkeypatch, tmp_path, django_capture_on_commit_ca
 @pytest.mark.slow
 def test_the_home_page_says_why_and_until_when_phones_are_let_in(people, presses, monkeypatch):
     clerk, day = sign_in(people.insider), timezone.localdate() + timedelta(days=9)
-    assert "手机访问" not in clerk.get("/").text
+    assert "手机访问未开放" in clerk.get("/").text
     presses("open_to_phones", purpose="stations", address=LAPTOP, last_day=day)
     home = clerk.get("/").text
     assert f"用于联络站：开放至{day.year}年{day.month}月{day.day}日" in home

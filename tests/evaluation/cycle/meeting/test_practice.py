@@ -60,7 +60,7 @@ def test_all_tables_are_the_same_after_a_practice_but_for_the_log(hall: Make, pr
     trackers = [new_tracker(), new_tracker()]
     cast_ballot(code=here.poll.code, secret=slips[0], marks="02", trackers=trackers)
     assert sentence(here.fresh(), RunSheetStep("close_vote")).endswith("投票结束。")
-    assert cast_and_issued(here.poll) == (1, 2), "the trial's ballots"
+    assert cast_and_issued(here.poll) == (1, 7), "one trial ballot, and all seven have drawn"
     report = end_trial_vote(meeting=here.meeting, by=here.by)
     here.do("count", "certify", "announce", "leadership", "close")
     assert report.trial_counts == ((1, 0, 0, 0, 0), (0, 0, 1, 0, 0))

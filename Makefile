@@ -142,7 +142,7 @@ part: setup
 # Two parts run at a time, as in `make test ALL=yes`.
 chosen: setup
 	@mkdir -p build
-	@$(PY) -m pytest --collect-only -qqq --choose-into build/chosen.txt | tee build/chosen-said.txt; exit $${PIPESTATUS[0]}
+	@$(PY) -m pytest --collect-only -qqq --choose-into=build/chosen.txt | tee build/chosen-said.txt; exit $${PIPESTATUS[0]}
 	@$(EVERYWHERE) migrations -j2 --output-sync BESIDE=yes MARKERS="not faults" ARGUMENTS=@build/chosen.txt
 	@cat build/chosen-said.txt
 	@$(PY) -m tests.tools report "make chosen" "Left out too: the other slices, coverage and 'make faults'."

@@ -3,6 +3,8 @@
 from itertools import cycle, islice
 from typing import TYPE_CHECKING
 
+from django.db import transaction
+
 from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.opinion.actions.posters import post_opinion
 from evaluation.cycle.opinion.actions.settling import refer_opinion, reword_opinion, set_aside_opinion
@@ -82,4 +84,5 @@ def read_all(about: Assessment, by: Membership) -> None:
         nature = opinion.nature if opinion.nature in DECIDED else proposer.nature_of(opinion.text, has_subject=True)
         topic = proposer.topic_of(opinion.text, nature)
         batch.settle(about, opinion, Settlement(RaisedState.PASSED_ON, nature, topic=topic or None))
-    batch.write()
+    with transaction.atomic():  # as the save of a sheet: the batch locks its deputies
+        batch.write()

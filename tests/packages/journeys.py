@@ -163,5 +163,5 @@ def _sign_in_to_stored_office(office):
     if office.page.xpath("//input[@name='again']"):
         office.sends(office.page.base_url, old=STORED_PASSWORD, new=clerk.PASSWORD, again=clerk.PASSWORD)
     office.opens("/")
-    assert "述职评议" in office.words
-    assert office.page.xpath("//a[contains(@href, '/plans/') or contains(@href, '/years/')]"), office.words
+    assert "年度述职评议" in office.page.text_content(), "the menu names the stored plan"
+    assert office.page.xpath("//a[starts-with(@href, '/year/')]"), office.words

@@ -17,6 +17,7 @@ import pytest
 from django.urls import Resolver404, resolve, reverse
 from django.utils import timezone
 
+from config.ui.plan_menu import PlanMenu
 from evaluation.base.core.models import Notice
 from evaluation.base.roster.models import Membership, User
 from evaluation.cycle.meeting.models import Meeting
@@ -74,6 +75,18 @@ def year(transactional_db, tmp_path, monkeypatch):
         lived = MarkedYear(clock, chance, tmp_path).live()
         User.objects.update(must_change_password=False, password_changed_at=timezone.now())
         yield lived
+
+
+@pytest.fixture
+def menus_read_once(monkeypatch):
+    """The crawl moves no stage, so a reader's menu asks the database once for each row. Every page still shows it."""
+    kept = {}
+
+    def plan_menu(request, who, path, off):
+        menu = PlanMenu(request, who, path, off)
+        return kept.setdefault((who.pk, menu.code, *off), menu)
+
+    monkeypatch.setattr("config.ui.navigation.PlanMenu", plan_menu)
 
 
 def addresses_of(year):
@@ -154,8 +167,8 @@ def open_to_a_new_role(year):
             yield f"{rule.__module__}.{rule.__name__}"
 
 
-@pytest.mark.timeout(1200)  # some thousand pages, beside the other parts of `make test`
-@pytest.mark.usefixtures("accounts_read_once", "bare_not_found", "no_own_address")
+@pytest.mark.timeout(3600)  # it only ends a hang: on a slow computer, these thousands of pages take half an hour
+@pytest.mark.usefixtures("accounts_read_once", "menus_read_once", "bare_not_found", "no_own_address")
 def test_everybody_finds_what_the_table_says_and_nothing_else(year):
     roads = defaultdict(list)
     for name, road, facts in [*by_address(year), *by_post_and_feed(year)]:

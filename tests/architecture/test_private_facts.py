@@ -167,7 +167,7 @@ def open_to_a_new_role(year):
             yield f"{rule.__module__}.{rule.__name__}"
 
 
-@pytest.mark.timeout(3600)  # it only ends a hang: on a slow computer, these thousands of pages take half an hour
+@pytest.mark.timeout(1200)  # some thousand pages, beside the other parts of `make test`
 @pytest.mark.usefixtures("accounts_read_once", "menus_read_once", "bare_not_found", "no_own_address")
 def test_everybody_finds_what_the_table_says_and_nothing_else(year):
     roads = defaultdict(list)

@@ -21,6 +21,7 @@ MOST_PAGES = 4  # between the main button and a form
 MOST_WEEKS = 3  # of waiting with nothing to do
 NO_TASKS = ("copy_plan", "hold_meeting", "year_charts")  # what home offers to somebody who has nothing to do
 TRUE_OF_HER_DAYS = "不在方案安排|会议已于"  # the doubts that she may be asked to confirm
+DOWNLOADED_REPORT = "没有交给任何人：述职评议工作报告。"  # true too, once the checks of public matters have read it
 OF_MEASURES = ("progress_sheet", "list_items", "list_of_items", "item")
 # work that waits for its day
 DAYS = {
@@ -117,7 +118,8 @@ class Desk:
             for name in {control.get("name") for control in faulty if not any(following[control.get("name")])}:
                 answers.make_up(self, following, name)
             if doubts := following.fields("confirmed") and following.choices("confirmed"):
-                others = [words for words in doubts.values() if not re.search(TRUE_OF_HER_DAYS, words)]
+                true = [TRUE_OF_HER_DAYS, *([DOWNLOADED_REPORT] if self.story.public_matters == "yes" else [])]
+                others = [words for words in doubts.values() if not re.search("|".join(true), words)]
                 expect(not others, f"{route} doubts what is true", repr(others))
                 following.fill("confirmed", *doubts)
             is_saved, following = following.save()

@@ -279,11 +279,14 @@ def _feedback(desk, person, page):
     expect(
         desk.story.objections != "no" or not page.fields("reply"), "a reply is asked for that the scheme does not want"
     )
-    page.offer("day", desk.year.day("told"))
+    turns = {name: _turn_in(desk, page.row_of(name)) for name in page.fields(r"row\d+-told")}
+    # a leader with an account may have handed over the first letter later than the plan says
+    may_follow_a_leader = desk.story.accounts == "yes" and any(turn.has_letter for turn in turns.values())
+    page.offer("day", desk.today if may_follow_a_leader else desk.year.day("told"))
     page.offer("reply", "agrees")
-    for name in page.fields(r"row\d+-told"):
+    for name, turn in turns.items():
         page.fill(name, "on")
-        yield note(_turn_in(desk, page.row_of(name)), is_told=True, has_letter=True)
+        yield note(turn, is_told=True, has_letter=True)
 
 
 @answers(r"row.*-measure", "measures_sheet")

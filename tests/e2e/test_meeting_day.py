@@ -60,7 +60,7 @@ def test_too_many_ballots_are_seen_before_the_box_is_opened(
     desk(people.insider, language="en").opens(path).sees("Do not open the box")
 
     # then the record is made good on the sheet, and the box is opened
-    phone(people.insider).opens(path).presses(f"{forgotten.name}已领票").sees_not("票数对不上")
+    phone(people.insider).opens(path).presses(f"{forgotten.name}：已领票").sees_not("票数对不上")
     here.destroy_the_rest()
     clerk.opens(path).sees_not("票数对不上").page.get_by_text("有人后来领取了测评票").click()
     clerk.looks().sees("已签到的人都登记了领票")

@@ -343,8 +343,11 @@ def _outstanding_deputy(desk, person, page):
     expect(desk.story.commends == "yes", "a choice is asked for that the scheme does not want")
     (value, words), *_others = page.choices("mandate").items()
     turn = _turn_in(desk, words)
-    is_worst = desk.office.is_first_year and desk.office.did_poorly(turn.deputy) and len(desk.year.rated) > 1
+    is_poor = desk.office.is_first_year and desk.office.did_poorly(turn.deputy)
+    is_worst = is_poor and len(desk.year.rated) > 1
     expect(turn.votes and not is_worst, "the ranked list begins with the wrong deputy", words)
+    if is_poor:  # nobody else was rated
+        desk.true_doubts.add("本年度述职测评结果较差")
     page.fill("mandate", value).fill("decided_on", desk.today)
     yield note(desk.year, has_commended=True)
 

@@ -1,6 +1,5 @@
 """A hurried clerk lives through two years. She opens home, follows the main button and saves the form behind it."""
 
-import re
 from collections import Counter, defaultdict
 from datetime import date, datetime, time, timedelta
 from urllib.parse import urljoin
@@ -20,8 +19,7 @@ MOST_STEPS = 120  # in a year, of everybody together
 MOST_PAGES = 4  # between the main button and a form
 MOST_WEEKS = 3  # of waiting with nothing to do
 NO_TASKS = ("copy_plan", "hold_meeting", "year_charts")  # what home offers to somebody who has nothing to do
-TRUE_OF_HER_DAYS = "不在方案安排|会议已于"  # the doubts that she may be asked to confirm
-DOWNLOADED_REPORT = "没有交给任何人：述职评议工作报告。"  # true too, once the checks of public matters have read it
+TRUE_OF_HER_DAYS = ("不在方案安排", "会议已于")
 OF_MEASURES = ("progress_sheet", "list_items", "list_of_items", "item")
 # work that waits for its day
 DAYS = {
@@ -55,6 +53,7 @@ class Desk:
         self.unread = []  # (turn, remark) from the poster
         self.happened, self.last_page = set(), None
         self.todos_seen = set()
+        self.true_doubts = set(TRUE_OF_HER_DAYS)  # words of the doubts that she may be asked to confirm
         self.plan_codes = {}  # by the year
         self.recorded = defaultdict(set)  # for whom an own step is on record, by the year and the step's name
 
@@ -118,8 +117,7 @@ class Desk:
             for name in {control.get("name") for control in faulty if not any(following[control.get("name")])}:
                 answers.make_up(self, following, name)
             if doubts := following.fields("confirmed") and following.choices("confirmed"):
-                true = [TRUE_OF_HER_DAYS, *([DOWNLOADED_REPORT] if self.story.public_matters == "yes" else [])]
-                others = [words for words in doubts.values() if not re.search("|".join(true), words)]
+                others = [words for words in doubts.values() if not any(true in words for true in self.true_doubts)]
                 expect(not others, f"{route} doubts what is true", repr(others))
                 following.fill("confirmed", *doubts)
             is_saved, following = following.save()

@@ -109,6 +109,7 @@ def after_a_step(desk, years_page):
     _return(desk, totals)
     if (address := years_page.link("工作报告")) and not desk.year.is_reported:
         _report_upward(word_text(desk.clerk.browser, address), totals)
+        desk.true_doubts.add("没有交给任何人：述职评议工作报告。")
 
 
 def _same(what, shown, right):

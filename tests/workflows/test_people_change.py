@@ -22,7 +22,7 @@ from evaluation.work.duty.kinds import DutyKind
 from tests.people import People
 from tests.workflows.play import meeting_held, reports_done
 from workflows.jobs.sweeper import sweep
-from workflows.overview.inbox import todos_of
+from workflows.overview.inbox import lines, todos_of
 
 SignedIn = Callable[[Membership], Client]
 
@@ -46,6 +46,19 @@ def test_a_colleagues_work_is_handed_over_in_one_step(town_plan: Plan, people: P
     assert sorted((todo.kind, todo.subject_id) for todo in todos_of(new)) == sorted(asked) != []
     first = signed_in(new).get("/").content.decode()
     assert f"您接手的是{people.insider.user.name}的工作" in first
+
+
+@pytest.mark.slow
+def test_whoever_hands_work_over_reads_how_much_it_is_and_not_what_it_is_about(
+    town_plan: Plan, people: People, signed_in: SignedIn
+) -> None:
+    about = town_plan.assessments.get(mandate=people.deputy_mandate)
+    name_reviewer(assessment=about, reviewer=people.insider, by=people.insider)
+    asked = lines(todos_of(people.insider))
+    page = signed_in(people.administrator).get(reverse("hand_over", args=[people.insider.pk])).text
+    assert asked
+    assert [words for line in asked for words in (str(line.title), line.about) if words and words in page] == []
+    assert f"待办事项共{len(asked)}件" in page
 
 
 def test_who_was_there_when_the_year_began_reads_no_introduction(

@@ -4,7 +4,6 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.core.paginator import Paginator
 from django.db.models import QuerySet
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
@@ -19,9 +18,7 @@ from evaluation.base.roster.queries.visible import users_visible_to
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.actions.assessments import hand_over as hand_over_role
 from evaluation.cycle.plan.transitions import HAND_OVER
-from workflows.overview.inbox import lines, todos_of
-
-ON_A_PAGE = 20
+from workflows.overview.inbox import todos_of
 
 
 class SuccessorForm(forms.Form):
@@ -37,7 +34,10 @@ class SuccessorForm(forms.Form):
 
 @require_http_methods(["GET", "POST"])
 def hand_over(request: MemberRequest, number: int) -> HttpResponse:
-    """Show a colleague's to-dos, and hand the role over to the chosen successor."""
+    """Hand a colleague's role over to the chosen successor.
+
+    The to-dos are only counted: even a title, such as a talk, tells an administrator what is not theirs to read.
+    """
     by = request.membership
     HAND_OVER.permit_role(by)
     role = get_object_or_404(Membership.objects.filter(congress=by.congress_id), pk=number)
@@ -50,12 +50,11 @@ def hand_over(request: MemberRequest, number: int) -> HttpResponse:
         messages.success(request, _("%(new)s has taken over from %(old)s.") % names)
         return successor
 
-    todos = Paginator(todos_of(role), ON_A_PAGE).get_page(request.GET.get("page"))
     return answer(
         request,
         hand_to,
         SuccessorForm(posted(request), people=people),
         template="workflows/hand_over.html",
-        facts=lambda: {"role": role, "page": todos, "todos": lines(todos)},
+        facts=lambda: {"role": role, "open_todos": todos_of(role).count()},
         then=lambda successor: redirect("user", number=successor.pk),
     )

@@ -79,7 +79,7 @@ def test_after_a_meeting_on_paper_a_speech_is_added_changed_and_removed(people, 
         speech = add_speech(meeting=meeting, kind="pledge", speaker="柳承安", by=people.insider)
     typed = {"kind": "leadership", "speaker": "镇人大主席祝溪", "text": "一要常走访。\r\n二要办实事。"}
     clerk.post(reverse("change_speech", args=[meeting.code, speech.pk]), typed)
-    assert "四、领导讲话\n镇人大主席祝溪作了讲话。一要常走访。二要办实事。" in printed(meeting_summary(meeting))
+    assert "三、领导讲话\n镇人大主席祝溪作了讲话。一要常走访。\n二要办实事。" in printed(meeting_summary(meeting))
     assert clerk.post(reverse("add_speech", args=[meeting.code]), {"kind": "pledge"}).status_code == 409
     clerk.post(reverse("remove_speech", args=[meeting.code, speech.pk]))
     assert printed(meeting_summary(meeting)) == before

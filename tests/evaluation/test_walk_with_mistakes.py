@@ -23,7 +23,7 @@ def differences(plain, mistaken):
 @pytest.mark.parametrize("seed", [int(os.environ["WALK_SEED"])] if "WALK_SEED" in os.environ else SEEDS)
 def test_a_walk_whose_mistakes_were_taken_back_ends_like_one_without(people, seed, settings, tmp_path, monkeypatch):
     settings.DATA_DIR = tmp_path
-    monkeypatch.setenv("PATH", str(tmp_path))  # without LibreOffice: each PDF would take seconds
+    monkeypatch.setattr("documents.conversion.libreoffice.find_libreoffice", lambda: None)
     with time_machine.travel(0, tick=False) as clock:
         plain = Walk(people, clock.move_to, story_of(seed))
         mistaken = Walk(people, clock.move_to, story_of(seed) + mistakes_of(seed))

@@ -60,7 +60,7 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture(autouse=True)
 def _own_files_and_no_libreoffice(tmp_path, settings, monkeypatch):
     settings.MEDIA_ROOT = tmp_path / "media"
-    monkeypatch.setenv("PATH", "")
+    monkeypatch.setattr("documents.conversion.libreoffice.find_libreoffice", lambda: None)
     monkeypatch.setattr(registry, "_runners", dict(registry._runners))
 
 

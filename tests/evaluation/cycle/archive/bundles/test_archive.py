@@ -238,7 +238,7 @@ def test_the_pages(finished: Assessment, people: People, signed_in: SignIn) -> N
 def test_sealing_is_never_swallowed_by_work_that_goes_on(
     finished: Assessment, people: People, signed_in: SignIn, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setenv("PATH", "")  # without LibreOffice: its part is tested with the papers
+    monkeypatch.setattr("documents.conversion.libreoffice.find_libreoffice", lambda: None)
     browser, plan = signed_in(people.insider), finished.plan
     page, make, seal = (reverse(name, args=[plan.code]) for name in ("archive", "file_papers", "seal_bundle"))
     live = reverse("archive_progress", args=[plan.code])

@@ -163,7 +163,7 @@ def test_reading_keeps_nothing_and_a_copy_has_the_readers_of_its_paper(finished,
 
 
 def test_a_kit_is_kept_and_destroyed_with_its_papers(clerk, meeting, people, monkeypatch):
-    monkeypatch.setenv("PATH", "")  # without LibreOffice
+    monkeypatch.setattr("documents.conversion.libreoffice.find_libreoffice", lambda: None)
     clerk.post(reverse("make_kit", args=[meeting.code]))
     assert run(Job.objects.get(kind="archive.make_kit").pk)
     assert set(Paper.objects.values_list("kind", flat=True)) == {

@@ -90,7 +90,7 @@ def test_meetings_of_one_title_each_keep_their_papers(meeting: Meeting, people: 
 def test_the_kit_of_a_meeting_is_made_in_the_background(
     meeting: Meeting, people: People, signed_in: SignIn, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setenv("PATH", "")  # without LibreOffice: its part is tested with the papers
+    monkeypatch.setattr("documents.conversion.libreoffice.find_libreoffice", lambda: None)
     browser = signed_in(people.insider)
     page = f"{reverse('list_papers', args=[meeting.plan.code])}?meeting={meeting.code}"
     for _press in range(2):

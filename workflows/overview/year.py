@@ -101,10 +101,11 @@ def _steps_asking(process: str, *stages_of_kinds: tuple[str, str]) -> QuerySet[P
     days = ScheduleEntry.objects.filter(plan=OuterRef("plan"), stage=OuterRef("stage"))
     dated = PlanStep.objects.annotate(**{day: Subquery(days.values(day)[:1]) for day in ("starts_on", "due_on")})
     rectifying = [kind for kind, stage in stages_of_kinds if stage == Stage.RECTIFICATION]
-    undated = Todo.objects.filter(period=period_of_plan(OuterRef("plan")), kind__in=rectifying, due_on=None)
+    of_plan = Todo.objects.filter(period=period_of_plan(OuterRef("plan")))
+    items = Item.objects.filter(assessment__plan=OuterRef("plan"))
     todos = of_the_stage(Todo.objects.order_by())
-    of_subjects = todos.filter(subject_type="plan.assessment").values("period")
-    subjects = of_subjects.annotate(count=Count("subject_id", distinct=True))
+    of_subjects = Count("subject_id", distinct=True, filter=Q(subject_type="plan.assessment"))
+    subjects = todos.values("period").annotate(count=of_subjects)
     tasks = tasks_of(OuterRef(OuterRef("plan"))).filter(flow_task__endswith=Concat(Value("."), OuterRef("name")))
     open_items = number_of(Item.objects.exclude(state__in=DONE), "assessment__plan", "plan")
     listed = Assessment.objects.filter(plan=OuterRef("plan"), participation=Participation.ACTIVE)
@@ -112,16 +113,21 @@ def _steps_asking(process: str, *stages_of_kinds: tuple[str, str]) -> QuerySet[P
         waits=Exists(tasks.filter(status__in=WAITING)),
         was_reached=Exists(tasks),
         done_on=done_on(process),
-        still_collects=Case(When(stage=Stage.OPINIONS, then=Exists(with_open_poster(listed))), default=False),
+        still_collects=_only_in(Stage.OPINIONS, Exists(with_open_poster(listed))),
         has_todos=Exists(todos),
         subjects_left=Coalesce(Subquery(subjects.values("count")), 0),
-        lacks_measures=Exists(Todo.objects.filter(period=period_of_plan(OuterRef("plan")), kind__in=FOR_MEASURES)),
+        lacks_measures=_only_in(Stage.RECTIFICATION, Exists(of_plan.filter(kind__in=FOR_MEASURES))),
         first_due=Subquery(of_the_stage(owed()).order_by("due_on").values("due_on")[:1]),
         open_items=Case(When(stage=Stage.RECTIFICATION, then=open_items), default=0),
-        has_carried=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"), state=ItemState.CARRIED_OVER)),
-        has_items=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"))),
-        has_undated_measure=Exists(undated),
+        has_carried=_only_in(Stage.RECTIFICATION, Exists(items.filter(state=ItemState.CARRIED_OVER))),
+        has_items=_only_in(Stage.RECTIFICATION, Exists(items)),
+        has_undated_measure=_only_in(Stage.RECTIFICATION, Exists(of_plan.filter(kind__in=rectifying, due_on=None))),
     )
+
+
+def _only_in(stage: str, exists: Exists) -> Case:
+    """Return an annotation that the database works out for the steps of one stage. It is false for the others."""
+    return Case(When(stage=stage, then=exists), default=False)
 
 
 class Year:
@@ -231,10 +237,9 @@ class Year:
         """Return how a finished rectification ended, if it listed no item or carried some over. Else return ""."""
         if stage != Stage.RECTIFICATION:
             return ""
-        step = self._dated_steps[0]  # every step carries the same annotation for the plan
-        if not step.has_items and stage not in self.plan.on_paper:
+        if not any(step.has_items for step in self._dated_steps) and stage not in self.plan.on_paper:
             return _("No items listed")
-        return _("Open items were carried over") if step.has_carried else ""
+        return _("Open items were carried over") if any(step.has_carried for step in self._dated_steps) else ""
 
     def done_on(self, stage: str) -> date | None:
         """Return the day on which the stage was really done, or None if none is recorded.
@@ -292,7 +297,8 @@ class Year:
         if (stage, state) != (Stage.RECTIFICATION, "now") or stage not in self._asked or stage in self.plan.on_paper:
             return state
         is_past = (self._last(stage) or self.today) < self.today
-        return "done" if is_past and not self._dated_steps[0].has_undated_measure and not self.plan.is_review else state
+        has_undated = any(step.has_undated_measure for step in self._dated_steps)
+        return "done" if is_past and not has_undated and not self.plan.is_review else state
 
     def _last(self, stage: str) -> date | None:
         planned = self.schedule[stage][1] if stage in self.schedule else None

@@ -211,6 +211,17 @@ class Account:
         `with_list`: it says who reported at the congress's own meetings, and which deputies of its roster or of the
         receiving congress did so below it.
         """
+        choice = with_names, with_list
+        if choice not in self._disclosures:
+            self._disclosures[choice] = self._disclosure(with_names=with_names, with_list=with_list)
+        return self._disclosures[choice]
+
+    @cached_property
+    def _disclosures(self) -> dict[tuple[bool, bool], Disclosure]:
+        """Return those that were worked out already. Several parts of one paper ask for the same."""
+        return {}
+
+    def _disclosure(self, *, with_names: bool, with_list: bool) -> Disclosure:
         above = levels_above(self.congress)
         reported = [*self.own.figures.named] if self.own else []
         below = self._named_below()
@@ -239,7 +250,7 @@ class Account:
 
     def afresh(self) -> Account:
         """Return the account as if nothing had left yet."""
-        return replace(self, sent=())
+        return replace(self, sent=()) if self.sent else self
 
     @property
     def held_back(self) -> int:

@@ -103,9 +103,8 @@ def disclosure(
         # a result that is only a grade is withheld with it
         with_votes = [kept for block in with_votes if (kept := [m for m in block if m.total.votes or m in graded])]
         further: list[Block] = [[_with_grades_if(member, graded) for member in block] for block in with_votes]
-        if withholds_corrections and any(
-            is_telling(trace_of(named, each), earlier) for each in (further, blocks + further)
-        ):
+        tried = (further, blocks + further) if withholds_corrections and earlier else ()
+        if any(is_telling(trace_of(named, each), earlier) for each in tried):
             continue
         blocks += further
         grades_left_out += sum(

@@ -1,6 +1,7 @@
 """The fields of a sheet. Choices and days are typed as text, so that rows can be pasted and need no mouse."""
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import Any
@@ -95,16 +96,18 @@ class SubjectCell(ChoiceCell):
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**{"label": _("Deputy"), **options})
+        self._by_name: dict[str, list[Assessment]] = {}
 
     def offer(self, assessments: Iterable[Assessment]) -> None:
         self.choices = [(assessment, assessment.subject.name) for assessment in assessments]
+        by_name, by_plain_name = defaultdict(list), defaultdict(list)
+        for about, name in self.choices:
+            by_name[comparable(name)].append(about)
+            by_plain_name[comparable(about.subject.plain_name)].append(about)
+        self._by_name = {**by_plain_name, **by_name}
 
     def _meant_by(self, typed: str) -> list[Any]:
-        wanted = comparable(typed)
-        offered = [about for about, _name in self.choices if isinstance(about, Assessment)]
-        return [about for about in offered if comparable(about.subject.name) == wanted] or [
-            about for about in offered if comparable(about.subject.plain_name) == wanted
-        ]
+        return self._by_name.get(comparable(typed), [])
 
     def _fault(self, typed: str, meant: list[Any]) -> str:
         if meant:

@@ -62,4 +62,5 @@ class YearResults:
     @cached_property
     def poor(self) -> list[Result]:
         """Return the poor results that are not folded, each judged by the rules of its own plan."""
-        return [result for result in self.unfolded if is_poor_result(result, rules_of(result.assessment.plan))]
+        rules = {pk: rules_of(plan) for pk, plan in self.year.plans.items()} if self.unfolded else {}
+        return [result for result in self.unfolded if is_poor_result(result, rules[result.assessment.plan_id])]

@@ -39,14 +39,15 @@ def poor_among(congress_id: int, reports: Sequence[Report]) -> list[PoorReport]:
     rated = [(report, report.outcome) for report in reports if report.is_rated and report.outcome]
     plans = Plan.objects.filter(congress=congress_id, subjects=SubjectKind.DEPUTY, state__in=IN_FORCE)
     by_id = plans.in_bulk() if rated else {}
+    rules = {pk: rules_of(plan) for pk, plan in by_id.items()}
     poor = []
     for report, outcome in rated:
         if report.origin == Origin.HELD:
             plan = by_id.get(outcome.record.assessment.plan_id)
-            is_meant = plan is not None and is_told_as_poor(outcome, plan)
+            is_meant = plan is not None and is_told_as_poor(outcome, plan, rules[plan.pk])
         else:
             plan = _nearest(by_id.values(), report.year)
-            is_meant = is_filed_as_poor(outcome, rules_of(plan) if plan else None)
+            is_meant = is_filed_as_poor(outcome, rules[plan.pk] if plan else None)
         if is_meant:
             poor.append(PoorReport(report, plan))
     return poor
@@ -56,12 +57,12 @@ def _nearest(plans: Collection[Plan], year: int) -> Plan | None:
     return min(plans, key=lambda plan: (not plan.is_year, abs(plan.year - year), -plan.pk), default=None)
 
 
-def is_told_as_poor(outcome: Outcome, plan: Plan) -> bool:
+def is_told_as_poor(outcome: Outcome, plan: Plan, rules: Rules) -> bool:
     """Return whether a result of this plan is poor, and its deputy has been told."""
     result = outcome.record
     is_told = result.notified_at is not None or result.state != "graded" or Stage.FEEDBACK in plan.on_paper
     return is_told and is_poor(
-        rules_of(plan),
+        rules,
         result.grade,
         dict(outcome.votes),
         abstained=result.abstained,

@@ -58,6 +58,8 @@ def _filed_as_poor(plan: Plan, reports: Sequence[Report], year: int) -> Iterator
 
 
 def _told_to_report_again(former: Plan, reports: Sequence[Report]) -> Iterator[int]:
+    rules = rules_of(former)
     for row in (row for report in reports for row in report.rows if row.origin == Origin.HELD):
-        if row.outcome and row.outcome.record.assessment.plan_id == former.pk and is_told_as_poor(row.outcome, former):
+        outcome = row.outcome
+        if outcome and outcome.record.assessment.plan_id == former.pk and is_told_as_poor(outcome, former, rules):
             yield row.deputy_id

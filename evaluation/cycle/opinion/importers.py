@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from typing import cast
 
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -24,7 +24,7 @@ from evaluation.cycle.opinion.actions.importing import (
     why_closed,
 )
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.queries import cited_among
+from evaluation.cycle.opinion.queries import about_or_in, cited_among
 from evaluation.cycle.opinion.sheets.columns import OPINIONS, rows_of
 from evaluation.cycle.opinion.sheets.importer import UNTOUCHED, BaseOpinionsImporter
 from evaluation.cycle.opinion.states import Channel, Nature
@@ -99,7 +99,7 @@ class OpinionsImporter(BaseOpinionsImporter, ReplacingImporter):
         return stored, self._listed(reading, homes)
 
     def _stored(self, homes: Mapping[str, Assessment]) -> QuerySet[Opinion]:
-        return Opinion.objects.filter(Q(assessment__in=homes.values()) | Q(in_plan=self.plan)).order_by("pk")
+        return Opinion.objects.filter(about_or_in(homes.values(), [self.plan])).order_by("pk")
 
     def _listed(self, reading: Reading, homes: Mapping[str, Assessment]) -> list[Row]:
         unread = {record.row for record in reading.records if record.values["name"] is None}

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.core.wording import join_words, labelled
 from evaluation.cycle.opinion.models import OpinionPoster
-from evaluation.cycle.opinion.queries import not_closed, waiting
+from evaluation.cycle.opinion.queries import about_or_in, not_closed, waiting
 from evaluation.cycle.opinion.states import NOBODY_IN_PARTICULAR
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState
@@ -21,7 +21,7 @@ def outstanding(assessments: Collection[Assessment]) -> list[str]:
 
 def still_waiting(assessments: Iterable[Assessment], nobody_in: Collection[Plan] = ()) -> list[str]:
     """`nobody_in`: the plans whose opinions about nobody count too."""
-    unread = waiting().filter(Q(assessment__in=assessments) | Q(in_plan__in=nobody_in))
+    unread = waiting().filter(about_or_in(assessments, nobody_in))
     rows = list(unread.values_list("pk", "joint_code", "in_plan", subject_name("assessment__")))
     names = [str(NOBODY_IN_PARTICULAR) if in_plan else name for _pk, _joint, in_plan, name in rows]
     count = len({joint_code or pk for pk, joint_code, _plan, _name in rows})

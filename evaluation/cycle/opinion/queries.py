@@ -46,9 +46,18 @@ def opinions() -> QuerySet[Opinion]:
     return lines.defer("assessment__plan__parameters")
 
 
+def about_or_in(subjects: Iterable[Assessment | int], plans: Iterable[Plan | int]) -> Q:
+    """Select the opinions about these subjects, and those about nobody in these plans.
+
+    It is a union, because for an OR PostgreSQL reads the opinions of the whole city.
+    """
+    keys = Opinion.objects.order_by().values("pk")
+    return Q(pk__in=keys.filter(assessment__in=subjects).union(keys.filter(in_plan__in=plans), all=True))
+
+
 def in_plans(plans: Collection[Plan] | QuerySet[Plan]) -> Q:
     """Select the opinions of these plans, about a deputy or about nobody."""
-    return Q(assessment__in=Assessment.objects.filter(plan__in=plans).order_by()) | Q(in_plan__in=plans)
+    return about_or_in(Assessment.objects.filter(plan__in=plans).order_by(), plans)
 
 
 def plan_is(*states: str) -> Q:

@@ -16,6 +16,7 @@ from evaluation.base.core.tables import number_of
 from evaluation.base.core.texts import bare
 from evaluation.cycle.opinion.hooks import ALSO_COUNTED
 from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.queries import about_or_in
 from evaluation.cycle.opinion.states import Nature, OpinionState
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.result.letters import Told
@@ -81,7 +82,7 @@ def _number_voiced() -> Expression:
 
 def number_in_all(assessments: QuerySet[Assessment], plans: Sequence[int] = ()) -> int:
     """Count the entries about these subjects, and the opinions about nobody in `plans`, each once. Two queries."""
-    opinions = _counted_opinions().filter(Q(assessment__in=assessments.order_by()) | Q(in_plan__in=plans))
+    opinions = _counted_opinions().filter(about_or_in(assessments.order_by(), plans))
     voiced = assessments.annotate(voiced=_number_voiced()).aggregate(total=Sum("voiced", default=0))["total"]
     return int(voiced + opinions.aggregate(total=each_opinion_once())["total"])
 

@@ -7,7 +7,7 @@ from datetime import date
 from typing import cast
 from uuid import uuid4
 
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from documents.errors import Refusal
@@ -30,6 +30,7 @@ from evaluation.cycle.opinion.errors import (
 )
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import (
+    about_or_in,
     is_collecting,
     within_reach,
 )
@@ -82,7 +83,7 @@ def import_opinions(
         raise RowErrors(errors)
     made = [opinion for _row, opinion in opinions_in(plan, rows, homes)]
     if not are_new:
-        made = _without_repeats(made, Opinion.objects.filter(Q(assessment__in=subjects) | Q(in_plan=plan)))
+        made = _without_repeats(made, Opinion.objects.filter(about_or_in(subjects, [plan])))
     for opinion in made:
         opinion.collector = by
     Opinion.objects.bulk_create(made)

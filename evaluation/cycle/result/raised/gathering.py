@@ -15,6 +15,7 @@ from evaluation.base.core.free_text.personal_details import without_numbers
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.queries import about_or_in
 from evaluation.cycle.opinion.states import Channel, Nature, OpinionState, nature_of
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.result.models import RemarkState, VoterRemark
@@ -122,7 +123,7 @@ def everything_raised(
     The wording is changed by one action: `evaluation.cycle.result.raised.actions.reword_raised`.
     """
     gathered: dict[int, list[Raised]] = defaultdict(list)
-    collected = _opinions(Q(opinions or Q(), Q(assessment__in=assessments) | Q(in_plan__in=nobody_in)))
+    collected = _opinions(Q(opinions or Q(), about_or_in(assessments, nobody_in)))
     for raised in (*collected, *_remarks(assessments), *_comments(assessments)):
         gathered[raised.assessment_id].append(raised)
     return gathered

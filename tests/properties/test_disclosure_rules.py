@@ -170,12 +170,32 @@ SWITCHED = {
     "a total after names": [[hears(1, "city")], "names", [SWITCHES, hears(2, "city")]],
     "as many as were named": [[hears(4, "city")], "names", [SWITCHES, STRIKES, hears(1, "city")]],
     "there and back": [[hears(4, "town")], [STRIKES, hears(4, "county"), SWITCHES], [SWITCHES]],
+    "names, a total, a list": [[hears(2, "city")], "names", [SWITCHES, hears(3, "city")], [SWITCHES, hears(2, "city")]],
+    "a list that holds again": [[hears(3, "town"), hears(1, "county")], [hears(4, "town"), SWITCHES], [SWITCHES]],
+    "a list that is divided by level later": [
+        [SWITCHES, hears(3, "town"), hears(1, "county")],
+        [SWITCHES, hears(4, "county")],
+        [hears(4, "town")],
+    ],
 }
 
 
 @pytest.mark.parametrize("steps", SWITCHED.values(), ids=SWITCHED)
 def test_nor_when_a_town_changes_between_a_list_and_totals(steps):
     gives_nothing_away([([], "return with names") if step == "names" else (step, "return") for step in steps])
+
+
+GROWN = {
+    "together, then apart": [[hears(3, "town"), hears(1, "county")], [hears(3, "county")], [hears(4, "town")]],
+    "apart, together, apart": [[hears(5, "county")], [hears(3, "town"), hears(1, "county")], [hears(3, "county")]],
+    "beside one that stays": [[hears(4, "county")], [hears(3, "town"), hears(4, "county")], [STRIKES] * 3],
+}
+
+
+@pytest.mark.parametrize("withholds", [False, True])
+@pytest.mark.parametrize("steps", GROWN.values(), ids=GROWN)
+def test_nor_when_the_totals_of_a_town_grow_and_leave_now_together_and_now_by_level(steps, withholds):
+    gives_nothing_away([([SWITCHES], "return"), *((step, "return") for step in steps)], withholds=withholds)
 
 
 @pytest.mark.parametrize(("first", "later"), [([], [SWITCHES]), ([SWITCHES], [SWITCHES, hears(3, "county")])])

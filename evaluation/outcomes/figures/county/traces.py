@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
-from itertools import combinations
+from itertools import combinations, product
 from typing import NotRequired, TypedDict
 
 from documents.statements.unnamed import FEWEST_UNNAMED
@@ -153,12 +153,18 @@ class History:
         named = self._named_within(sums)
         if not outdated and not named:
             return False
+        totals = [one for paper in papers for one in paper]
+        replaced = [one for one in totals if not self._still_holds(one)]
+        holding = {tuple(one["sizes"]): _part_of(one) for one in totals if self._still_holds(one)}
         known = [
             named + self._groups_of(papers),
             *([_part_of(one) for one in old] for old in outdated),
-            *([part] for part in _differences([one for old in outdated for one in old])),
+            *([_part_of(one), *holding.values()] for one in replaced),
+            *([part] for part in _differences(replaced, totals)),
+            *([part] for old in outdated for one in old for part in self._less_the_named(one)),
         ]
         pairs = [(_size(old), _size(sums)) for old in outdated]
+        pairs += [(_size([one]), piece) for one in replaced for piece in self._pieces_cut_by(blocks)]
         for chosen in (chosen for count in range(len(sums)) for chosen in combinations(sums, count + 1)):
             pairs += [(size, _size(chosen)) for parts in known for size in _sizes_from(parts, _levels(chosen))]
         return any(0 < abs(before - now) < FEWEST_UNNAMED for before, now in pairs)
@@ -182,6 +188,22 @@ class History:
         gone = (place for who, place in self._heard_by.items() if has_totals and who not in self._sizes_now)
         return [({level}, 1) for office, level in gone if office == sums[0]["office"]]
 
+    def _less_the_named(self, one: _Sum) -> list[_Part]:
+        """Return what may be left of an office's own total without those who went by name, and may be in it unseen."""
+        if max(one["sizes"].values()) == 1:
+            return []
+        levels = _levels([one])
+        named = sum(office == one["office"] and level in levels for office, level in self._heard_by.values())
+        return [(levels, _size([one]) - count) for count in range(1, min(named + 1, _size([one])))]
+
+    def _pieces_cut_by(self, blocks: Sequence[Block]) -> Iterator[int]:
+        """Yield the sizes of both pieces, wherever a block divides those who have always left together."""
+        for group in (group for block in blocks for group in self.groups_in(block)):
+            companions = self.companions_of(group[0])
+            if len(companions) > len(group):
+                inside = sum(companions[member.who] for member in group)
+                yield from (inside, sum(companions.values()) - inside)
+
     def _groups_of(self, papers: Sequence[Sequence[_Sum]]) -> list[_Part]:
         levels = {who: _levels([one]) for paper in papers for one in paper for who in one["sizes"]}
         return [(levels[min(group)], sum(group.values())) for group in self._groups.values() if min(group) in levels]
@@ -195,10 +217,14 @@ def _part_of(one: _Sum) -> _Part:
     return _levels([one]), _size([one])
 
 
-def _differences(sums: Sequence[_Sum]) -> Iterator[_Part]:
-    """Subtract totals that may hold the same people unseen: one was made from a list, the other by its office."""
-    for first, second in combinations(sums, 2):
-        if _levels([first]) & _levels([second]) and not _overlap(first, second):
+def _differences(replaced: Sequence[_Sum], totals: Sequence[_Sum]) -> Iterator[_Part]:
+    """Subtract totals that may hold the same people unseen.
+
+    One was made from a list and the other by its office, or the office has changed a total that is part of both.
+    """
+    for first, second in product(replaced, totals):
+        has_changed = any(second["sizes"].get(who, size) != size for who, size in first["sizes"].items())
+        if _levels([first]) & _levels([second]) and (has_changed or not _overlap(first, second)):
             yield _levels([first, second]), abs(_size([first]) - _size([second]))
 
 

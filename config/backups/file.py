@@ -97,7 +97,7 @@ def write_archive[T](file: IO[bytes], pack: Callable[[tarfile.TarFile], T]) -> T
     with (
         _pipe(lambda plain: pyrage.encrypt_io(plain, file, [key]), write=True) as plain,
         # higher levels take ten times as long for a database, and photos and Word files are compressed already
-        gzip.GzipFile(filename="", fileobj=plain, mode="wb", compresslevel=3) as compressed,
+        gzip.GzipFile(filename="", fileobj=plain, mode="wb", compresslevel=3, mtime=0) as compressed,
         tarfile.open(fileobj=compressed, mode="w|") as archive,
     ):
         return pack(archive)

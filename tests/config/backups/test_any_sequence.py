@@ -198,3 +198,12 @@ def test_the_newest_backups_stay_and_the_status_is_true(office, story):
         follow_clock()
         routine.copy_and_deliver()
         office.check()
+
+
+def test_a_copy_reaches_the_stick_while_the_clock_shows_a_year_before_1970(office):
+    office.clock.move_to(timezone.now().replace(year=1968))
+    office.work()
+    follow_clock()
+    routine.copy_and_deliver()
+    office.check()
+    assert list(office.contents.values()) == [1]

@@ -122,6 +122,7 @@ class Office:
             return
         self.new_computer().mkdir()
         self.days.clear()
+        self.clock.shift(timedelta(seconds=41))  # no two computers make a copy in the same second
         self.version += 1  # the restore is logged
         other = second_place.latest_of_another_computer(self.stick)
         assert other == offered[0]

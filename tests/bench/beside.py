@@ -1,7 +1,7 @@
 """The city's pages in this code ÷ in an earlier commit, by processor time. The two take turns page by page.
 
-    python -m tests.bench.beside a94b9194        # home pages, years, and a town's save of 300 opinions
-    python -m tests.bench.beside a94b9194 all    # every page that both have
+    python -m tests.bench.beside f43b4510b        # home pages, years, and a town's save of 300 opinions
+    python -m tests.bench.beside f43b4510b all    # every page that both have
 
 Each code runs in a process of its own, on a city of its own. DATABASE_URL and EARLIER_DATABASE_URL name two
 databases on this machine in which the cities are kept for the next run.
@@ -64,7 +64,7 @@ def _saving_opinions(browser: Client, congress: str) -> Callable[[], None]:
     names = cycle([about.subject.name for about in plan.assessments.all()])
     pasted = {"day": timezone.localdate().isoformat(), "channel": "visit"}
     for number in range(OPINIONS):
-        row = {"about": next(names), "text": f"第{number}号路灯坏了很久没有人修", "nature": "履职问题"}
+        row = {"about": next(names), "text": f"第{number}号路灯坏了很久没有人修", "nature": "问题"}
         pasted |= {f"new{number}-{name}": typed for name, typed in row.items()}
     opinions = apps.get_model("opinion.Opinion").objects.filter(assessment__plan=plan)
     before = opinions.count()
